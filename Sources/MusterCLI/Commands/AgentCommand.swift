@@ -149,9 +149,6 @@ struct AgentCommand: AsyncParsableCommand {
                 "\(answer.description?.broker ?? "the broker") is reachable: node \(answer.sight.node), \(groups)"
                     + (answer.sight.isDrained ? "; it is drained, and gets no new replicas" : ""))
             let title = configuration.broker?.title ?? "the broker"
-            if let caveat = configuration.broker?.caveat(about: answer.description?.broker) {
-                Terminal.say("warning: \(caveat)")
-            }
             for warning in answer.sight.warnings { Terminal.say("warning: \(title): \(warning)") }
             guard let problems = answer.sight.problems else { return true }
             for problem in problems { Terminal.say("error: \(title): \(problem)") }

@@ -23,7 +23,7 @@ enum ProposalText {
     private static func advice(_ proposal: ProposalRecord, act: String?) -> String {
         let command = "'muster plan approve \(proposal.id)'"
         return switch act {
-        case "never": "placement.act is never, so it cannot be approved"
+        case "never": "Muster only monitors, so it cannot be approved"
         case "always": "it starts automatically if the load stays uneven, or now with \(command)"
         default: "start it with \(command)"
         }

@@ -111,11 +111,6 @@ extension AgentQueries {
             + (tags.map { [ReasonRecord(rule: "tags-too-large", text: $0)] } ?? [])
     }
 
-    /// A warning if Muster cannot serve the broker's version.
-    var versionWarnings: [ReasonRecord] {
-        broker?.caveat.withLock { $0 }.map { [ReasonRecord(rule: "broker-version", text: $0)] } ?? []
-    }
-
     /// A warning about partitions that want more replicas than possible. The partitions still work.
     func warnings(of partitions: PartitionTally) -> [ReasonRecord] {
         guard partitions.excessive > 0 else { return [] }

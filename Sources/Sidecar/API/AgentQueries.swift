@@ -63,7 +63,7 @@ struct AgentQueries: Sendable {
         (status.ready, status.unreadyReason) = (readiness(view, statistics).ready, ability(view, statistics).reason)
         status.warnings += AgentQueries.warnings(statistics) + subscriberWarnings
         status.warnings += AgentQueries.warnings(ofVotersIn: view, holds: coordination.holds)
-        status.warnings += warnings(of: health.partitions) + versionWarnings + view.warnings.map(ReasonRecord.init)
+        status.warnings += warnings(of: health.partitions) + view.warnings.map(ReasonRecord.init)
         if let warning = view.rackWarning { status.warnings.append(ReasonRecord(warning)) }
         status.warnings += settingWarnings + [security?.current.plaintextWarning].compactMap(\.self)
         status.refused += broker?.unmanaged ?? []

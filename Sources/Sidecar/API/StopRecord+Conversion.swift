@@ -56,7 +56,7 @@ private struct StopWords {
         var remarks = outages(names: names) + blindSpots(names: names)
         if answer.isLeading {
             remarks.append(
-                "it leads \(list(answer.led) ?? "partitions"), and placement.act is never, so writes wait until "
+                "it leads \(list(answer.led) ?? "partitions"), and Muster only monitors, so writes wait until "
                     + "the broker elects new leaders")
         }
         return remarks + (list([], answer.ledWatched).map { ["it still leads \($0)"] } ?? [])

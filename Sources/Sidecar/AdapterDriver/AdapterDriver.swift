@@ -23,8 +23,6 @@ struct AdapterDriver: BrokerDriver {
     let brokerName: String?
     let file: AdapterMemoryFile
     let logger: Logger
-    /// Nil for an adapter that does not come with Muster.
-    var kind: BrokerKind?
 
     private var settings: PollScheduler.Settings {
         PollScheduler.Settings(
@@ -38,7 +36,6 @@ struct AdapterDriver: BrokerDriver {
         let memory = readMemory()
         _ = await context.adapterInput(.attach(memory.restored, changeTimeout: settings.changeTimeout))
         let (events, inbox) = AsyncStream.makeStream(of: AdapterLoop.Event.self)
-        let (returns, returned) = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
         let session = AdapterSession(
             node: context.adapterInput, expectedName: brokerName, looks: looks, changes: changes,
             memory: AdapterMemoryKeeper(file: file, saved: memory), willThrottle: { inbox.yield(.willThrottle) })
@@ -51,20 +48,14 @@ struct AdapterDriver: BrokerDriver {
         // The loop outlives the cancellation of this task, because it still has to remove throttles.
         let polling = Task {
             var loop = AdapterLoop(
-                settings, session: session, exchange: exchange, inbox: inbox, returns: returned, logger: logger)
+                settings, session: session, exchange: exchange, inbox: inbox, logger: logger)
             return await loop.run(events)
         }
-        await withTaskGroup { group in
-            if let kind, kind.hasUnsoundVersions {
-                group.addTask { await VersionWatch(kind: kind, command: looks, exchange: exchange).run(returns) }
-            }
-            for await steps in context.desired {
-                exchange.desire(steps)
-                inbox.yield(.stepsChanged(steps))
-            }
-            inbox.yield(.stop)
-            group.cancelAll()
+        for await steps in context.desired {
+            exchange.desire(steps)
+            inbox.yield(.stepsChanged(steps))
         }
+        inbox.yield(.stop)
         if let failure = await polling.value {
             logger.warning(
                 "a replication throttle may remain in the broker; 'muster inspect' shows how to remove it",

@@ -22,8 +22,8 @@ struct AdapterLog {
         self.logger = logger
     }
 
-    /// Records a reading of the broker's state. Returns whether it succeeded.
-    mutating func take(_ look: AdapterSession.Sight) -> Bool {
+    /// Records a reading of the broker's state.
+    mutating func take(_ look: AdapterSession.Sight) {
         switch look.output {
         case .success(let output):
             if failures.end() { logger.info("the adapter has recovered") }
@@ -32,12 +32,10 @@ struct AdapterLog {
             reports = output.reports ?? reports
             if reports != nil { note(unreported) }
             exchange.accept(reports, unreported: unreported, hidden: look.hidden)
-            return true
         case .failure(let failure):
             let advice = failure == .tooMuchOutput ? Self.sizeAdvice : ""
             exchange.noteFailure("look_" + failure.word, failure.description(with: look.errors) + advice)
             note(failure, look.errors, asked: "look")
-            return false
         }
     }
 

@@ -22,23 +22,19 @@ struct AdapterLoop {
     private let session: AdapterSession
     private let exchange: BrokerExchange
     private let inbox: AsyncStream<Event>.Continuation
-    /// Is told whenever the broker begins to respond to polls.
-    private let returns: AsyncStream<Void>.Continuation
     private var pollLog: AdapterLog
     private var changeLog: AdapterLog
-    private var isAnswering: Bool = false
     private var successor: AdapterSuccessor?
     private var timer: (deadline: Instant, task: Task<Void, any Error>)?
 
     init(
         _ settings: PollScheduler.Settings, session: AdapterSession, exchange: BrokerExchange,
-        inbox: AsyncStream<Event>.Continuation, returns: AsyncStream<Void>.Continuation, logger: Logger
+        inbox: AsyncStream<Event>.Continuation, logger: Logger
     ) {
         scheduler = PollScheduler(settings, at: .now())
         self.session = session
         self.exchange = exchange
         self.inbox = inbox
-        self.returns = returns
         pollLog = AdapterLog(exchange: exchange, logger: logger)
         changeLog = pollLog
     }
@@ -70,9 +66,7 @@ struct AdapterLoop {
         case .question: if exchange.freshLooks.isAsked { scheduler.requestFreshPoll() }
         case .willThrottle: scheduler.willThrottle()
         case .polled(let sight, let questions):
-            let hasAnswered = !sight.isCancelled && pollLog.take(sight)
-            if hasAnswered, !isAnswering { returns.yield() }
-            isAnswering = hasAnswered
+            if !sight.isCancelled { pollLog.take(sight) }
             scheduler.pollEnded(sight.outcome, at: .now())
             for question in questions { question.resume() }
         case .changed(let changes):

@@ -70,6 +70,7 @@ extension Look.Heading {
         (cancels, relays, throttles) = (answer.cancels, answer.relays, answer.throttles)
         showsAll = answer.showsAll ? true : nil
         late = answer.late.isEmpty ? nil : answer.late
+        unsafeMoves = answer.unsafeMoves
     }
 }
 
@@ -104,14 +105,18 @@ extension Look.Group {
         self.init(
             GroupName.partition(of: group.key, number: group.partition), wants: Int(group.wants ?? 1),
             leader: group.leader,
-            members: group.members.map {
-                Look.Member(
-                    name: $0.name, lag: group.failed.contains($0.name) ? nil : $0.lag, disk: group.disks[$0.name])
+            members: group.members.map { member in
+                // A member without a vote cannot take the place of another one, so it is not in sync.
+                let lag = member.lag.map { group.learners.contains(member.name) ? max(1, $0) : $0 }
+                return Look.Member(
+                    name: member.name, lag: group.failed.contains(member.name) ? nil : lag,
+                    disk: group.disks[member.name])
             })
         (key, isNumbered, bytes) = (group.key, group.partition != nil, group.bytes ?? 0)
         (prefers, becomes) = (group.prefers, group.becomes)
         order = group.order
         voting = group.votes == BrokerLook.Group.Votes.none ? .none : .atOnce
+        if group.votes == .afterCopy { nonVoters = group.learners }
         // A broker may ask for more replicas in sync than any group has.
         needs = group.needs.map { Int(min($0, BrokerLook.largestFactor)) }
         (requires, failed, written) = (group.requires, group.failed, group.written)

@@ -32,8 +32,7 @@ extension Agent {
                 exchange: exchange, looks: command(adapter.lookTimeout), changes: command(adapter.changeTimeout),
                 interval: adapter.interval, expireAfter: adapter.expireAfter,
                 brokerName: configuration.node.cluster.attributes.brokerName,
-                file: AdapterMemoryFile(path: configuration.node.stateDirectory + "/adapter.json"), logger: logger,
-                kind: configuration.broker)
+                file: AdapterMemoryFile(path: configuration.node.stateDirectory + "/adapter.json"), logger: logger)
             return (driver, exchange)
         }
         switch configuration.driver {

@@ -115,8 +115,6 @@ final class BrokerExchange: Sendable {
     let restartAdapter = Mutex<(@Sendable (AdapterSuccessor) -> Void)?>(nil)
     /// Asks the running adapter what would make a move fail; nil while no adapter runs.
     let checkAdapter = Mutex<(@Sendable () async -> [String]?)?>(nil)
-    /// Why Muster's promises do not hold with the broker's version; nil if they do, or if it is unknown.
-    let caveat = Mutex<String?>(nil)
     private let settings: BrokerSettings
     private let logger: Logger
     private let now: @Sendable () -> Time

@@ -185,7 +185,8 @@ package struct BrokerInquiry: Sendable {
 
     private static func warnings(about look: BrokerLook) -> [String] {
         let hidden = look.hidden > 0 ? ["\(Units.count(look.hidden, "replica")) on this node"] : []
-        return (hidden + look.rules.unseen).map { "Muster cannot see \($0)" }
+        let version = look.unsafeMoves.map { ["Muster moves nothing: \($0)"] } ?? []
+        return version + (hidden + look.rules.unseen).map { "Muster cannot see \($0)" }
             + look.rules.alarms.map { "this node has the alarm '\($0)'" }
             + look.rules.failedDisks.map { "the disk \($0) has failed" }
     }

@@ -97,6 +97,7 @@ extension BrokerLook {
         }
         try Self.check(texts: rules.tags ?? [], most: Self.mostLabels, longest: 255, at: "tags")
         try Self.check(texts: late, most: Self.mostLabels, longest: 255, at: "late")
+        try Self.check(texts: unsafeMoves.map { [$0] } ?? [], most: 1, longest: 255, at: "unsafeMoves")
         let limits = rules.limits ?? []
         try Self.check(texts: limits.map(\.name), most: Self.mostLimits, longest: 255, at: "limits")
         try Self.check(texts: limits.compactMap(\.node), most: Self.mostLimits, longest: 255, at: "limits")

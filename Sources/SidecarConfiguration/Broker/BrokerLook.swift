@@ -22,6 +22,8 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
         package var becomes: [String]?
         /// How the members decide; nil: as ``Votes/atOnce``.
         package var votes: Votes?
+        /// The members that do not vote yet, sorted.
+        package var learners: [String] = []
         /// The members, sorted by name, and how far each is behind: 0: not at all; nil: unknown.
         package var members: [Member]
         /// How many replicas must be in sync for writes; nil: ``votes`` decides.
@@ -57,6 +59,8 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
         package enum Votes: String, Decodable, Hashable, Sendable, CaseIterable {
             /// By a majority, to which a new member belongs as soon as it is added.
             case atOnce = "at-once"
+            /// By a majority, to which a new member belongs once it has caught up.
+            case afterCopy = "after-copy"
             /// One member that holds everything is enough.
             case none
         }
@@ -83,6 +87,7 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
         private enum CodingKeys: String, CodingKey, CaseIterable {
             case key, partition, wants, leader, prefers, bytes, becomes, votes, members, needs, requires, failed, order
             case written, traffic, leftover, volatile, limits, reserves, copyStopsWrites, stored, position, disks
+            case learners
         }
 
         /// Decodes a group; keys that it does not have are refused.
@@ -97,6 +102,7 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
             prefers = try container.decodeIfPresent(String.self, forKey: .prefers)
             becomes = try container.decodeIfPresent([String].self, forKey: .becomes)
             votes = try container.decodeWordIfPresent(forKey: .votes)
+            learners = try container.decodeSetIfPresent(forKey: .learners) ?? []
             members = try container.decodeMembers(forKey: .members)
             needs = try container.decodeNumberIfPresent(forKey: .needs)
             requires = try container.decodeSetIfPresent(forKey: .requires) ?? []
@@ -138,6 +144,8 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
     package var checks = false
     /// The other nodes that run but have not responded in time, sorted.
     package var late: [String] = []
+    /// Why the broker's version cannot move replicas safely; nil if it can.
+    package var unsafeMoves: String?
     /// Without ``disks``, whose groups have the broker's names.
     package var rules = BrokerRules()
     package var disks: Disks?
@@ -161,7 +169,7 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
         case node, groups, drained, batch, hidden, cancels, relays, failed, takesOver, tool
         case checks, watched, cluster, nodes, forget, forgetEach, rack, tags, room, alarms, failedDisks, unseen
         case overview, throttles, showsAll, remedies, flow, limits, mark, since, gone, run, recovery, resize
-        case rackInferred, late, disks
+        case rackInferred, late, disks, unsafeMoves
     }
 
     /// Decodes a look; keys that it does not have are refused.
@@ -183,6 +191,7 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
         showsAll = try container.decodeIfPresent(Bool.self, forKey: .showsAll) ?? false
         rules.run = try container.decodeIfPresent(String.self, forKey: .run)
         late = try container.decodeSetIfPresent(forKey: .late) ?? []
+        unsafeMoves = try container.decodeIfPresent(String.self, forKey: .unsafeMoves)
         mark = try container.decodeNumberIfPresent(forKey: .mark)
         since = try container.decodeNumberIfPresent(forKey: .since)
         gone = try container.decodeIfPresent([AdapterRequest.GroupName].self, forKey: .gone) ?? []
@@ -294,6 +303,9 @@ extension BrokerLook.Group {
         guard failed.allSatisfy({ name in members.contains { $0.name == name } }) else {
             throw ContractViolation("failed", "expected only members of the group")
         }
+        guard learners.allSatisfy({ name in name != leader && members.contains { $0.name == name } }),
+            learners.count < members.count
+        else { throw ContractViolation("learners", "expected some members of the group, and not its leader") }
         if let order, order.count != members.count || !members.allSatisfy({ order.contains($0.name) }) {
             throw ContractViolation("order", "expected each member once")
         }

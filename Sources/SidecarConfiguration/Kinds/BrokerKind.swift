@@ -22,9 +22,7 @@ package enum BrokerKind: String, CaseIterable, Hashable, Sendable {
 
 private enum Kafka {
     static let profile = BrokerProfile(
-        title: "Kafka", group: "partition", interpreter: "java",
-        firstSound: ([3, 3], "with ZooKeeper no broker can start while a copy is throttled"),
-        lookalike: ("Redpanda", "it does not let clients choose leaders; use its own balancer"), movesAtOnce: 2_000,
+        title: "Kafka", group: "partition", interpreter: "java", movesAtOnce: 2_000,
         topics: BrokerTopics(
             ownsReplicas: true,
             create: "{tool} --create --topic {topic} --partitions {partitions} --replication-factor {replicas}",
@@ -105,7 +103,6 @@ private enum RabbitMQ {
 private enum NATS {
     static let profile = BrokerProfile(
         title: "NATS", group: "stream",
-        firstSound: ([2, 11], "it can lose acknowledged messages while replicas move"),
         topics: BrokerTopics(
             ownsReplicas: true, create: "nats stream add {topic} --subjects {topic} --replicas {replicas} --defaults",
             resize: "nats stream edit {topic} --replicas {replicas} --force # in the account {scope}"),

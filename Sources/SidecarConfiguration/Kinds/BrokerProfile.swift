@@ -30,10 +30,6 @@ package struct BrokerProfile: Sendable {
     package var group: String
     /// The program that the adapter needs in `PATH`, for messages; nil if it needs none.
     package var interpreter: String?
-    /// The first version on which Muster's promises hold, and what goes wrong before it.
-    var firstSound: (version: [Int], before: String)?
-    /// Another broker that speaks the same protocol, as the adapter names it, and why Muster cannot serve it.
-    var lookalike: (title: String, fault: String)?
 
     /// How many groups the broker can change at once without harm.
     var movesAtOnce = 800
@@ -91,23 +87,6 @@ extension BrokerKind {
     /// The environment variables that the files in an adapter's command refer to.
     package func variables(for command: [String], read: (String) -> String?) -> [String] {
         profile.variables(HostView.Program(arguments: command), read)
-    }
-
-    /// Whether ``caveat(about:)`` warns of any version.
-    package var hasUnsoundVersions: Bool { profile.firstSound != nil || profile.lookalike != nil }
-
-    /// A warning if Muster's promises do not hold with a version of this broker; nil if they do, or if the version is unknown.
-    ///
-    /// - Parameter description: the broker's name and version, as its adapter tells them: `NATS 2.9.10`.
-    package func caveat(about description: String?) -> String? {
-        if let (title, fault) = profile.lookalike, description == title {
-            return "Muster moves nothing on \(title): \(fault)"
-        }
-        guard let description, let (first, fault) = profile.firstSound else { return nil }
-        let version = description.split { !$0.isNumber }.compactMap { Int($0) }
-        guard version.count >= first.count, version.lexicographicallyPrecedes(first) else { return nil }
-        let wanted = first.map(String.init).joined(separator: ".")
-        return "Muster's guarantees do not hold with \(description): \(fault); upgrade to \(wanted) or later"
     }
 
     /// The names of all kinds for people, with `or` before the last.

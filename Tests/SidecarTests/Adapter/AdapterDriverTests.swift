@@ -131,35 +131,6 @@ import Testing
         try await run.value
     }
 
-    @Test func anUnsoundVersionIsNamedUntilTheBrokerIsUpgraded() async throws {
-        let directory = try DirectoryBrokerTests.Directory()
-        let script = """
-            while read -r x; do
-                [ ! -e "$1/stop" ] || { rm "$1/stop"; exit 1; }
-                case $x in
-                    *describe*) echo '{"broker":"NATS '$(cat "$1/version")'","node":"r1","hosts":["h"]}' ;;
-                    *) echo '{"node":"r1","groups":[]}' ;;
-                esac
-            done
-            """
-        try "2.9.10".write(toFile: directory.path + "/version", atomically: true, encoding: .utf8)
-        var driver = driver(["/bin/sh", "-c", script, "sh", directory.path], in: directory)
-        driver.kind = .nats
-        let (exchange, path) = (driver.exchange, directory.path)
-        let seen = Mutex<String?>(nil)
-        _ = try await running(driver, Node()) { _ in
-            let caveat = exchange.caveat.withLock { $0 }
-            return seen.withLock { seen in
-                guard seen == nil, let caveat else { return seen != nil && caveat == nil }
-                seen = caveat
-                try? "2.15.1".write(toFile: path + "/version", atomically: true, encoding: .utf8)
-                try? "".write(toFile: path + "/stop", atomically: true, encoding: .utf8)
-                return false
-            }
-        }
-        #expect(seen.withLock { $0 }?.contains("do not hold with NATS 2.9.10") == true)
-    }
-
     @Test func aMemberIsAddedAndCopies() async throws {
         let directory = try DirectoryBrokerTests.Directory()
         let file = directory.path + "/groups.json"

@@ -28,14 +28,15 @@ struct ChangeCheck {
     func change() throws(Objection) -> RequestedChange? {
         var next = try next()
         if next.isDone(in: group), !isRedirect(next) { return nil }
+        // A coordinator of 0.8.0 does not know that.
+        if let text = heading.unsafeMoves { throw Objection(.brokerVersion, text, isPassing: true) }
         guard let goal = step.goal else {
             throw Objection(.goalUnknown, "the planned replicas are not known yet")
         }
         try checkConfiguration(for: next)
         try checkOrder(of: goal)
         if let becomes = group.becomes {
-            // To remove a member that the broker is adding is the step that cancels its reassignment.
-            if case .drop(let name) = next, becomes.contains(name), heading.cancels {
+            if case .drop(let name) = next, isCancellation(next) {
                 return try checkingLoss(of: [name], in: try change(.cancel, goal))
             }
             try checkOverriding(becomes, by: next)
@@ -55,6 +56,12 @@ struct ChangeCheck {
         }
         let change = try change(next, goal)
         return try checkingLoss(of: change.removedMembers, in: change)
+    }
+
+    /// To remove a member that the broker is adding is the step that cancels its reassignment.
+    private func isCancellation(_ next: RequestedChange.Next) -> Bool {
+        guard case .drop(let name) = next else { return false }
+        return heading.cancels && group.becomes?.contains(name) == true
     }
 
     /// The change, with an operator's acceptance of what it erases.
@@ -128,7 +135,9 @@ struct ChangeCheck {
         guard group.leader != heading.node, !AdapterMutant.actsForOtherLeaders.isActive else { return }
         // If the leader's agent is missing, the coordinator chooses another agent for the group.
         let isUnspoken = group.leader.map { !node($0).isPresent } ?? false
-        guard next == .lead(heading.node) || isUnspoken else {
+        // A reassignment that has cost the group its leader is cancelled through the broker's controller.
+        let isRescue = group.leader == nil && isCancellation(next)
+        guard next == .lead(heading.node) || isUnspoken || isRescue else {
             throw Objection(
                 .notLeader, "the local broker is not the leader", isPassing: group.leader != nil)
         }
@@ -185,7 +194,7 @@ struct ChangeCheck {
         guard node(name).canTake || AdapterMutant.addsTheUnfit.isActive else {
             throw Objection(.targetUnfit, "\(name) cannot take a replica now")
         }
-        // A new member counts for the majority before it has any data.
+        // A new member may count for the majority before it has any data.
         let isWhole = standing.inSync == group.members.count
         guard isWhole || standing.adding(name).canDecide || AdapterMutant.addsBesideLaggards.isActive
         else { throw Objection(.noQuorum, "too few replicas are in sync for a quorum with \(name)") }

@@ -521,6 +521,7 @@ struct PolledBroker: Codable {
         (report.wantedReplicas, report.written) = (group.wants, group.written)
         let standing = group.standing(isTold: look.heading.relays)
         (report.voting, report.minInSync) = (group.voting, standing.minInSync)
+        report.nonVoters = group.nonVoters?.compactMap { names[$0] }
         if group.copyStopsWrites == true { report.copyStopsWrites = true }
         if let found = leaderlessParts?.soleCopies(in: group) {
             report.soleCopies = SoleCopies(holders: found.holders.compactMap { names[$0] }, names: found.names)

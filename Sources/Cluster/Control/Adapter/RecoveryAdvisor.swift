@@ -126,7 +126,7 @@ struct RecoveryAdvisor {
     /// Why a group stays unavailable while some members are down; nil if it does not.
     private func outage(of group: GroupStanding<String>, without lost: [String]) -> RecoveryProcedure.Damage? {
         guard !lost.isEmpty else { return nil }
-        let running = group.voters.count - lost.count
+        let running = group.votes - lost.count(where: group.hasVote)
         if running == 0 { return .allLost }
         if running < group.neededToDecide || group.voting == .none && group.leader == nil { return .quorumLost }
         return group.isLed && running < group.neededForWrites && spare(for: group) == nil ? .belowMinimum : nil

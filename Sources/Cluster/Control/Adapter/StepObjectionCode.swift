@@ -10,6 +10,7 @@ enum StepObjectionCode: String, RuleCode {
     case cannotCancel = "cannot-cancel"
     case targetUnfit = "target-unfit"
     case noQuorum = "no-quorum"
+    case brokerVersion = "broker-version"
     case brokerSlow = "broker-slow"
     case leaderKeepsItsVote = "leader-keeps-its-vote"
     case notCaughtUp = "not-caught-up"

@@ -20,10 +20,10 @@ extension Coordinator {
             }
     }
 
-    mutating func permissions(for basis: PlanBasis) -> MovePermissions {
+    mutating func permissions(for basis: PlanBasis, doCopiesWeaken: Bool) -> MovePermissions {
         let returnedNodes = returnedNodes()
         var permissions = MovePermissions(act: situation.act, balancing: configuration.balancing)
-        permissions.isCalm = isCalm(on: basis)
+        (permissions.isCalm, permissions.doCopiesWeaken) = (isCalm(on: basis), doCopiesWeaken)
         (permissions.failbacks, permissions.returnedNodes) = (situation.dueFailbacks.count, returnedNodes)
         permissions.approval = situation.directives.active(.approval)?.approval
         permissions.backfills = dueBackfills()
@@ -112,7 +112,8 @@ extension Coordinator {
             && !PlanningMutant.endsBackfillsEarly.isActive
         for backfill in basis.permissions.backfills where !(isPostponed && backfill.isForReplicas) {
             guard let record = situation.directives.active(.backfill(backfill.node)) else { continue }
-            end(record, .done, "\(backfill.node) has its share")
+            let isProposed = backfill.isForReplicas && basis.permissions.needsApprovalForCopies
+            end(record, .done, isProposed ? "its replicas need approval" : "\(backfill.node) has its share")
         }
         return plan
     }
@@ -123,7 +124,7 @@ extension Coordinator {
         let duties: Set<Move.Class> = permissions.act == .always ? [.recover, .spread, .drain] : [.recover, .drain]
         // While a node is being replaced nothing is balanced: its successor may end up with more than its share, and
         // everything would be balanced again.
-        guard !isReplacing else { return try plan(basis, for: duties) }
+        guard !isReplacing else { return try permitted(plan(basis, for: duties)) }
         guard !balancesFreely else { return try plan(basis) }
         let isDue = permissions.act == .always && (permissions.due >= .copies || basis.hasSurplus)
         if isDue || !permissions.joiners.isEmpty || PlanningMutant.balancesUnasked.isActive {
@@ -173,9 +174,8 @@ extension Coordinator {
         if let record = situation.directives.active(.approval) { end(record, .void, "placement.act is never") }
         try propose()
         var plan = try plan(basis, for: [.recover, .drain])
-        plan.refused += plan.moves.map {
-            Refusal($0.partition, .actNever, "placement.act is never, so nothing moves")
-        }
+        let text = situation.unsafeMoves.map { "nothing moves: \($0)" } ?? "placement.act is never, so nothing moves"
+        plan.refused += plan.moves.map { Refusal($0.partition, .actNever, text) }
         return plan.keeping([])
     }
 

@@ -28,7 +28,10 @@ extension Coordinator {
             basis.isByLoad && !basis.hasSurplus ? basis.permissions.wanted : max(.copies, basis.permissions.wanted)
         let plan = try plan(wanted == .relief ? basis.relievingFullDisks : basis, for: wanted.purposes)
         // What lowers a number of replicas is listed first, so that the operator sees it.
-        let moves = plan.moves.filter(isAdoptable)
+        var moves = plan.moves.filter(isAdoptable)
+        for index in moves.indices where basis.permissions.doCopiesWeaken && !moves[index].add.isEmpty {
+            moves[index].reasons.append(MoveReasonCode.weakerMeanwhile.reason(Preflight.weakerMeanwhile))
+        }
         approvals.proposal = Proposal(
             Array(
                 (moves.filter(\.isShrinking) + moves.filter { !$0.isShrinking }).prefix(configuration.scale.largestPlan)

@@ -27,8 +27,14 @@ struct MovePermissions: Equatable, Codable {
     var isDiskFilling: Bool = false
     var hasDiskWork: Bool = false
 
+    /// Whether partitions tolerate fewer failures while they move: see ``Diagnosis/isWeakenedByCopies``.
+    var doCopiesWeaken: Bool = false
+
+    /// Whether only repairs and what an operator has asked for may copy replicas.
+    var needsApprovalForCopies: Bool { doCopiesWeaken && act != .always }
+
     /// The nodes that are to get their share of the replicas.
-    var joiners: [String] { backfills.filter(\.isForReplicas).map(\.node) }
+    var joiners: [String] { needsApprovalForCopies ? [] : backfills.filter(\.isForReplicas).map(\.node) }
 
     /// The moves of a plan that may be made without an approval.
     ///
@@ -47,6 +53,7 @@ struct MovePermissions: Equatable, Codable {
     }
 
     private func permits(_ move: Move) -> Bool {
+        if needsApprovalForCopies, move.cause == .capacity { return false }
         guard act == .always else {
             let isDuty =
                 ![.balance, .crowding, .surplus].contains(move.cause) || PlanningMutant.balancesUnasked.isActive

@@ -35,6 +35,7 @@ struct Diagnoser: BrokerEvidence {
             partition.upcomingVoters = DiagnosisMutant.fightsBrokers.isActive ? [] : report.upcomingVoters
         }
         partition.surplusVoters = row.surplusVoters(of: group)
+        partition.nonVoters = row.nonVoters(of: group)
         noteProgress(in: &partition, row, after: former)
         partition.copies = copies(of: partition, row)
         for place in partition.replicas.indices where partition.replicas[place].role != .leftover {
@@ -110,6 +111,7 @@ struct Diagnoser: BrokerEvidence {
     private func copies(of partition: Diagnosis, _ row: ReplicaTable.Row) -> [MemberID] {
         guard !partition.hasLearners else { return partition.group.learners }
         guard !partition.upcomingVoters.isEmpty || !partition.surplusVoters.isEmpty else { return [] }
+        if let nonVoters = partition.nonVoters { return nonVoters.filter { !partition.reportedLeavers.contains($0) } }
         let leaving = partition.reportedLeavers
         let isWhole = partition.standing.inSync >= partition.voters.count - leaving.count
         return partition.voters.filter { replica in
@@ -174,8 +176,8 @@ struct Diagnoser: BrokerEvidence {
     private func need(of partition: Diagnosis, _ row: ReplicaTable.Row) -> Diagnosis.Need {
         let voters = partition.voters
         // The broker of a node that has left permanently may still serve its replicas.
-        let survivors = voters.count { $0.isAnswering || ($0.condition != .failed && !self[$0.id].isGivenUp) }
-        if survivors < partition.voting.quorum(of: voters.count) { return .stranded(survivors: survivors) }
+        let survivors = partition.votes { $0.isAnswering || ($0.condition != .failed && !self[$0.id].isGivenUp) }
+        if survivors < partition.voting.quorum(of: partition.votes()) { return .stranded(survivors: survivors) }
         if !partition.upcomingVoters.isEmpty { return .followBroker }
         if let rival = duplicate(of: partition, row) { return .resolveDuplicate(rival) }
         let hasLostNode = voters.contains(where: \.isNodeLost)

@@ -124,8 +124,7 @@ struct Diagnoses: Codable {
     }
 
     private mutating func count(_ partition: Diagnosis, _ change: Int) {
-        let missing = partition.voters.count { $0.presence == .gone }
-        let keepsQuorum = partition.voters.count - missing >= partition.voting.quorum(of: partition.voters.count)
+        let keepsQuorum = partition.votes { $0.presence != .gone } >= partition.voting.quorum(of: partition.votes())
         for replica in partition.replicas {
             var share = self[share: replica.id]
             share.bytes &+= partition.bytes &* UInt64(truncatingIfNeeded: change)

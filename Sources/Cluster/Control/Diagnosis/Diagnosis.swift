@@ -72,6 +72,9 @@ struct Diagnosis: Equatable, Codable {
     /// The members that have joined for a change that is not complete, as far as the reports tell.
     var copies: [MemberID] = []
 
+    /// ``ReplicaReport/nonVoters``
+    var nonVoters: [MemberID]?
+
     /// Whether the broker refuses any list of replicas that keeps all voters, even in another order.
     var hasUnlistableVoter: Bool = false
 
@@ -124,6 +127,17 @@ struct Diagnosis: Equatable, Codable {
     /// Whether new members copy before they vote. Muster also names the leaders of such groups.
     var hasLearners: Bool { voting == .promoted }
 
+    /// Whether it tolerates fewer failures while a replica is copied, because the new member votes before it has any data.
+    ///
+    /// Three replicas survive one failure. With a fourth voter that is still empty, all three are needed. If the old replica
+    /// goes first instead, both others are.
+    var isWeakenedByCopies: Bool { voting == .atOnce && nonVoters == nil }
+
+    /// How many of the members that vote now meet a condition.
+    func votes(where isIncluded: (Replica) -> Bool = { _ in true }) -> Int {
+        voters.count { nonVoters?.contains($0.id) != true && isIncluded($0) }
+    }
+
     var standing: GroupStanding<MemberID> { standing(with: group.voters) }
 
     /// How the group would be with other voters. A new one has no data yet.
@@ -131,13 +145,14 @@ struct Diagnosis: Equatable, Codable {
         GroupStanding(
             voters: voters.map { .init(node: $0, condition: self[$0]?.condition ?? .catchingUp) }, leader: group.leader,
             replicationFactor: replicationFactor > 0 ? replicationFactor : voters.count,
-            voting: DiagnosisMutant.wantsMajorities.isActive ? .atOnce : voting, minInSync: minInSync, phase: phase)
+            voting: DiagnosisMutant.wantsMajorities.isActive ? .atOnce : voting, minInSync: minInSync, phase: phase,
+            nonVoters: nonVoters.map { $0 + voters.filter { self[$0] == nil } })
     }
 
     /// Whether enough voters answer to commit a change. Without votes, that takes one replica in sync.
     var hasQuorum: Bool {
         guard voting != .none else { return standing.canDecide }
-        return voters.count(where: \.isAnswering) >= voters.count.majority
+        return votes(where: \.isAnswering) >= votes().majority
     }
 
     var isLed: Bool { group.leader.map(isAnswering) ?? false }

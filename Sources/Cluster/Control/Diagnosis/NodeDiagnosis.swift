@@ -37,6 +37,9 @@ struct NodeDiagnosis: Equatable, Codable {
     var isLossAccepted: Bool = false
     /// Whether its broker keeps the copies that it sends to a rate.
     var throttles: Bool = false
+
+    /// Whether its broker does not answer now, for however short a time.
+    var isBrokerDown: Bool { presence == .gone || standing.isBrokerGone }
 }
 
 extension Situation {

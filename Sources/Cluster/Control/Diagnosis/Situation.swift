@@ -217,6 +217,12 @@ struct Situation: Codable {
         }
         let others = DiagnosisMutant.actsByItsOwnSetting.isActive ? [] : voters.compactMap { $0.attributes?.shared.act }
         act = others.reduce(isContested ? min(configuration.act, .onEvents) : configuration.act, min)
+        if unsafeMoves != nil { act = .never }
+    }
+
+    /// ``BrokerFacts/unsafeMoves`` of any present member.
+    var unsafeMoves: String? {
+        roster.entries.lazy.compactMap { $0.isPresent ? $0.attributes?.facts.unsafeMoves : nil }.first
     }
 
     /// A member's own attributes, else those known before, else those that the voters remember. The voters' first

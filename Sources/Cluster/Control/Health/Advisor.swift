@@ -193,7 +193,10 @@ private struct Advisor {
                 return [Remedy(rule, .manual(advice(forUnplaced: code)))]
             }
         case .groups(.underReplicated, _, _, _) where view.act == .never:
-            return [Remedy(rule, .manual("set placement.act to on-events on the voters, so that Muster repairs"))]
+            let advice = view.unsafeMoves.map { "start the missing brokers, because Muster repairs nothing: \($0)" }
+            return [
+                Remedy(rule, .manual(advice ?? "set placement.act to on-events on the voters, so that Muster repairs"))
+            ]
         case .groups(.noLeader, _, _, _) where areAllRunning, .groups(.noMajority, _, _, _) where areAllRunning:
             let advice: String =
                 "if this lasts, find the missing replicas with 'muster partitions list', and restart their brokers"
@@ -257,7 +260,7 @@ private struct Advisor {
         case .votersShareARack: voters.remedy(warning.rule)
         // Their texts say what to do.
         case .copiesUnthrottled, .diskFull, .shutdownScheduled, .nodeStillCounted, .racksChanged, .racksDiffer,
-            .rackLossStopsWrites, .diskMovesFail, .stateNotWritten,
+            .rackLossStopsWrites, .diskMovesFail, .stateNotWritten, .brokerVersion,
             .votersDiffer, .topicsDiffer, .placementDiffers, nil:
             nil
         }
@@ -296,7 +299,8 @@ private struct Advisor {
         case .unmanaged: "add the topic to placement.manage, or move it with the broker's tools"
         case .exclusionBlocked, .pinUnmet: "relax the topic's constraints, or add a node that meets them"
         case .rollbackImpossible: "resume plans, and make the remaining changes by command"
-        case .notEnoughCapacity, .drainBlocked, .actNever, nil:
+        case .actNever: view.unsafeMoves ?? "set placement.act to on-events on the voters"
+        case .notEnoughCapacity, .drainBlocked, nil:
             "add a node, free some capacity, or uncordon a node"
         }
     }

@@ -18,6 +18,8 @@ extension Coordinator {
         var placed: [[MemberID]] = []
         /// How many partitions may exist on members that have not been seen yet.
         var uncertain = 0
+        /// ``MovePermissions/doCopiesWeaken``
+        var doCopiesWeaken: Bool = false
 
         /// How many replicas a partition is to have.
         func factor(of row: ReplicaTable.Row) -> Int {
@@ -43,7 +45,7 @@ extension Coordinator {
             if basis.isByLoad { reviews.request(by: now + loadInterval) }
         }
         unplaced.noteInput(uncertain: input.uncertain)
-        input.basis.permissions = permissions(for: input.basis)
+        input.basis.permissions = permissions(for: input.basis, doCopiesWeaken: input.doCopiesWeaken)
         guard input.basis != basis else { return }
         if !hasPlanned { inheritApproval() }
         rivalWatch.compare(input.basis, with: basis, target.goals, at: now)
@@ -114,6 +116,7 @@ extension Coordinator {
         let (active, absentCreators) = (target.active, situation.absentCreators)
         for number in table.order.lazy.map({ Int($0) }) {
             let (row, partition) = (table.rows[number], situation.diagnoses[number])
+            if partition?.isWeakenedByCopies == true { input.doCopiesWeaken = true }
             if let index = active[row.id] {
                 let goal = target.goals[index]
                 let placed = partition.map { goal.destination(of: $0).target } ?? goal.change.target

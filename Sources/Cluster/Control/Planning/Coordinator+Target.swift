@@ -24,7 +24,10 @@ extension Coordinator {
         guard target.isReached || target.open != basis.open || isSuperseded || hasLosses else { return }
         let obstacles = obstacles()
         holds += obstacles
-        if brakes.permitPlans, obstacles.isEmpty, reviews.isDue(at: situation.now) { review(in: table) }
+        if brakes.permitPlans, obstacles.isEmpty, reviews.isDue(at: situation.now) {
+            if isSuperseded { reconsiderRefusedGoals(in: table) }
+            review(in: table)
+        }
         if unplaced.uncertain > 0, !situation.isComplete {
             holds.append(.uncertain(partitions: unplaced.uncertain, expected: situation.expectedMembers))
         }

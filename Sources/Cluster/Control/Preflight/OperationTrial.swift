@@ -105,6 +105,9 @@ package struct OperationTrial: Sendable {
 
     /// Why the operation cannot start, whatever its moves are. At most one.
     private var objection: [Preflight.Finding] {
+        if cluster.agent == nil, let text = cluster.look?.heading.unsafeMoves {
+            return [Preflight.Finding(refusing: ClusterWarning.brokerVersion(text).reason)]
+        }
         if let reason = objectionToNodes { return [Preflight.Finding(refusing: reason)] }
         let reason = if let agent = cluster.agent { agent.objection } else { objectionToCommand }
         return reason.map { [Preflight.Finding(objection: $0)] } ?? []

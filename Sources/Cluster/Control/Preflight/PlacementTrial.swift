@@ -29,6 +29,8 @@ struct PlacementTrial {
     private struct Harms {
         var unavailable: [PartitionID] = []
         var belowMinimum: [PartitionID] = []
+        /// Those that tolerate fewer failures while they move. A repair begins with a partition that is weaker already.
+        var weakened: [PartitionID] = []
         /// Those that survive the loss of a node now, and would not afterwards.
         var fragile: [PartitionID] = []
         var shrunk: [PartitionID] = []
@@ -196,6 +198,7 @@ struct PlacementTrial {
         {
             harms.unavailable.append(row.id)
         }
+        if copies, partition.isWeakenedByCopies, !partition.lacksReplica { harms.weakened.append(row.id) }
         // A saved plan may lift cordons first, and has its own check for the others.
         if partition.voting == .none, operation.plan == nil {
             harms.cordoned.add(row.id, on: members.compactMap { roster[$0] })
@@ -232,6 +235,11 @@ struct PlacementTrial {
         if !harms.belowMinimum.isEmpty {
             let text = "\(harms.belowMinimum.summary) would have fewer replicas than min.insync.replicas"
             findings.append(.init(.stopsWrites, text))
+        }
+        if !harms.weakened.isEmpty {
+            let text =
+                "\(harms.weakened.summary) would tolerate fewer failures while moving: \(Preflight.weakerMeanwhile)"
+            findings.append(.init(.weakerMeanwhile, text))
         }
         if let text = harms.cordoned.text {
             // A confirmation must not keep the other repairs waiting.

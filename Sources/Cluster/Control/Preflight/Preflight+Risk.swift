@@ -1,4 +1,7 @@
 extension Preflight {
+    /// What ``Diagnosis/isWeakenedByCopies`` means for an operator.
+    static let weakerMeanwhile: String = "one broker's failure during the copy can stop writes"
+
     /// What an operation would make unavailable or weaker.
     enum Risk {
         // What an operator has to accept.
@@ -6,7 +9,7 @@ extension Preflight {
         case nowhereToGo(unless: RiskFlag?)
         // Replicas.
         case replicasNeeded, underReplicated, fewerReplicas, noSpareReplica, internalTopic
-        case rackLossStopsWrites, fewerRacks, unthrottled
+        case rackLossStopsWrites, fewerRacks, unthrottled, weakerMeanwhile
         /// Moves wait for a broker, which only agents can do.
         case waits
         /// The copies cannot outrun the writes at the operator's rate limit.
@@ -31,6 +34,7 @@ extension Preflight {
             case .losesData: RefusalCode.dataLoss.rawValue
             case .unsafeVersion: "unsafe-version"
             case .unthrottled: "not-throttled"
+            case .weakerMeanwhile: MoveReasonCode.weakerMeanwhile.rawValue
             case .waits: "moves-wait"
             case .rateTooLow: "rate-too-low"
             case .notSeen: "not-seen"
@@ -60,7 +64,7 @@ extension Preflight {
             case .nowhereToGo(let flag), .rateTooLow(let flag): .refusal(unless: flag)
             case .voterNeeded, .unsafeVersion: .refusal(unless: .force)
             case .underReplicated, .fewerReplicas, .noSpareReplica, .internalTopic, .unconsidered: .warning
-            case .rackLossStopsWrites, .fewerRacks, .unthrottled, .waits, .partial: .warning
+            case .rackLossStopsWrites, .fewerRacks, .unthrottled, .weakerMeanwhile, .waits, .partial: .warning
             case .brokerQuorum, .voterRetired, .votersDrained, .fewerVoters, .votersShareARack, .startsActing: .warning
             }
         }

@@ -16,9 +16,20 @@ extension Coordinator {
 
     /// Asks the planner again for a partition whose new members were second choices, unless one of them has been added.
     mutating func reconsider(_ partition: PartitionID, in table: ReplicaTable) {
-        let voters = situation.diagnosis(of: partition, in: table)?.group.voters ?? []
         guard let index = target.goals.firstIndex(where: { $0.partition == partition && !$0.isOver }) else { return }
+        reconsiderGoal(at: index, in: table)
+    }
+
+    /// Ends the goals whose first step the broker refuses. They have copied nothing, and the next plan may have a better node.
+    mutating func reconsiderRefusedGoals(in table: ReplicaTable) {
+        for index in target.goals.indices where target.goals[index].isActive {
+            if case .refused? = target.goals[index].wait { reconsiderGoal(at: index, in: table) }
+        }
+    }
+
+    private mutating func reconsiderGoal(at index: Int, in table: ReplicaTable) {
         var goal = target.goals[index]
+        let voters = situation.diagnosis(of: goal.partition, in: table)?.group.voters ?? []
         guard !goal.isRollback, !goal.receivers.isEmpty, !goal.receivers.contains(where: voters.contains) else {
             return
         }

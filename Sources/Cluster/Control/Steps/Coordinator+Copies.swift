@@ -88,6 +88,7 @@ extension Coordinator {
         switch cause {
         case .receiverLost: return .abandoned("\(name) is down")
         case .receiverFull: return .abandoned("\(name) has run out of disk space")
+        case .stopsWrites: return .abandoned("a member is down, and the partition has a quorum only without \(name)")
         case .receiverEmptied: return .needless("\(name) is being drained")
         case .inTheWay: return .needless("a repair comes first, and needs another rack than that of \(name)")
         case .stalled: return .stalled("the copy to \(name) has made no progress")

@@ -225,6 +225,10 @@ extension Coordinator {
         if let id = leader, !situation.roster.isPresent(id) {
             leader = group.voters.first(where: situation.roster.isPresent) ?? id
         }
+        // Any running broker can cancel the reassignment of a group that has no leader.
+        if leader.map({ situation.diagnoses[node: $0].isBrokerDown }) ?? true, !partition.upcomingVoters.isEmpty {
+            leader = group.voters.first { situation.diagnoses[node: $0].standing.isSpeaking } ?? leader
+        }
         if let present, present.action == action, present.expectedIndex == group.index,
             present.expectedVoters == group.voters, present.leader == leader,
             present.goal == change.goal(of: group.voters)

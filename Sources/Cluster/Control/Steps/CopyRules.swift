@@ -19,6 +19,8 @@ struct CopyRules {
         case receiverLost
         case receiverFull
         case receiverEmptied
+        /// It costs the group its quorum, now that a member is down.
+        case stopsWrites
         /// It has provably made no progress for `stall_after`.
         case stalled
         /// No member needs replacing.
@@ -165,12 +167,24 @@ struct CopyRules {
     /// Why a node cannot complete a copy, or must not keep it.
     private func fault(of joiner: MemberID) -> Cause? {
         let node: NodeDiagnosis = node(joiner)
+        if costsTheQuorum(joiner) { return .stopsWrites }
         if node.isLostAsTarget, !CopyMutant.waitsForDeadTargets.isActive { return .receiverLost }
         let isEvicted: Bool = roster[joiner]?.attributes?.facts.disks?.evicted.contains(partition.id) == true
         if node.isFull || isEvicted, !CopyMutant.copiesToFullDisks.isActive { return .receiverFull }
         if node.isEmptied, !isRollback, !CopyMutant.copiesToDrainedNodes.isActive { return .receiverEmptied }
         let hasStalled: Bool = partition.progress(of: joiner)?.hasFailed(for: stallAfter, at: now) == true
         return hasStalled && !StepMutant.neverStalls.isActive ? .stalled : nil
+    }
+
+    /// Whether the group has stopped since a member went down, and would work again without a copy that the broker can cancel.
+    ///
+    /// An unreplicated stream moves from a to b, so it needs both. If b crashes, a alone is a majority of its former members.
+    /// If a crashes, no cancellation helps.
+    private func costsTheQuorum(_ joiner: MemberID) -> Bool {
+        guard partition.isWeakenedByCopies, partition.upcomingVoters.contains(joiner) else { return false }
+        let down: [MemberID] = partition.group.voters.filter { node($0).isBrokerDown }
+        let hasStopped: Bool = !down.isEmpty && !(partition.isLed && partition.hasQuorum)
+        return hasStopped && settled.count { !down.contains($0) } >= settled.count.majority
     }
 
     /// Whether a copy may replace a member for which it was not planned: no node in a better rack is free.

@@ -28,7 +28,7 @@ package struct StopAnswer: Hashable, Sendable {
     package var stalledWatched: [WatchedGroup.ID] = []
     /// Whether the node still waits for its broker to give up the lead of ``ledWatched``.
     package var isHandingOver = false
-    /// Whether Muster moves no leaders, because `placement.act` is `never`.
+    /// Whether Muster moves no leaders, because it only monitors.
     package var keepsLeaders = false
     /// Members that stop earlier and hold replicas of the same partitions.
     package var earlier: [MemberID] = []

@@ -37,9 +37,10 @@ extension GroupStanding {
     )
         -> StopHarm
     {
+        guard hasVote(node) else { return .none }
         // A group that is being repaired has fewer voters than it should have.
-        let size = max(DiagnosisMutant.overlooksAbsentVoters.isActive ? 0 : voters.count, replicationFactor)
-        let stopping = 1 + others.count { $0 != node && self[$0] != nil }
+        let size = max(DiagnosisMutant.overlooksAbsentVoters.isActive ? 0 : votes, replicationFactor)
+        let stopping = 1 + others.count { $0 != node && self[$0] != nil && hasVote($0) }
         // Without votes, the replicas that a reassignment is adding make no further replica necessary.
         let factor = DiagnosisMutant.countsJoinersForStops.isActive ? size : replicationFactor
         let margin = voting == .none ? min(factor - (minInSync == nil ? 1 : stopping), factor.majority) : size.majority

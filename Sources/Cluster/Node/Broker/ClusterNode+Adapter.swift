@@ -172,8 +172,8 @@ extension ClusterNode {
         var facts = takeFacts(from: rules, at: now)
         facts.disks = disks
         (facts.unmoved, facts.throttles) = (polledBroker.unmoved?.text, look.heading.throttles)
-        if let copies = polledBroker.unmoved?.onlyCopies, everybodyReads(version: ProtocolVersion.acceptance) {
-            facts.onlyCopies = copies
+        if everybodyReads(version: ProtocolVersion.acceptance) {
+            (facts.onlyCopies, facts.unsafeMoves) = (polledBroker.unmoved?.onlyCopies, look.heading.unsafeMoves)
         }
         var complaints = polledBroker.complaints
         if !complaints.isEmpty {

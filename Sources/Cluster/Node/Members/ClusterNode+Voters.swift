@@ -172,7 +172,7 @@ extension ClusterNode {
 
     /// Whether Muster only observes now, and would act with these voters.
     func liftsActNever(_ names: [String]) -> Bool {
-        guard act == .never, !NodeMutant.acceptsBolderVoters.isActive else { return false }
+        guard configuredAct == .never, !NodeMutant.acceptsBolderVoters.isActive else { return false }
         return !names.contains { name in
             membership.presentMember(named: name).flatMap(replication.state.attributes(of:))?.shared.act == .never
         }

@@ -2,18 +2,34 @@ package import Placement
 package import SWIM
 
 extension ClusterNode {
-    /// How much the coordinator may do, by the most careful voter that is present.
+    /// How much the coordinator may do, by the most careful voter that is present, and by the broker's version.
     package var act: ClusterConfiguration.Act {
-        orders.directives.active(.rivalry) == nil ? configuredAct : min(configuredAct, .onEvents)
+        guard unsafeMoves == nil else { return .never }
+        return orders.directives.active(.rivalry) == nil ? configuredAct : min(configuredAct, .onEvents)
     }
 
-    private var configuredAct: ClusterConfiguration.Act {
+    /// ``BrokerFacts/unsafeMoves`` of the local broker, or of any present member.
+    ///
+    /// - Complexity: O(members)
+    var unsafeMoves: String? {
+        if let text = polledBroker?.look?.heading.unsafeMoves { return text }
+        for slot in 0..<membership.slotCount {
+            guard let member = membership.member(at: slot), member.state.isPresent,
+                let text = replication.state.attributes(of: member.id)?.facts.unsafeMoves
+            else { continue }
+            return text
+        }
+        return nil
+    }
+
+    var configuredAct: ClusterConfiguration.Act {
         let voters = election.ownElectorate.compactMap { $0.flatMap(replication.state.attributes(of:)) }
         return voters.map { $0.shared.act ?? .always }.min() ?? configuration.act
     }
 
     /// Why an order that would change something is refused; nil if it is not.
     var refusalToAct: Reason? {
+        if let unsafeMoves { return ObjectionCode.brokerVersion.reason("Muster moves nothing: \(unsafeMoves)") }
         guard act == .never else { return nil }
         return ObjectionCode.actNever.reason(
             "placement.act is never, so Muster changes nothing: set it to on-events on every voter, and run "

@@ -49,7 +49,10 @@ extension ClusterNode {
         let needed = recovery.flatMap(\.lost)
         view.recovery = recovery + lingering.map(\.removal).filter { !$0.lost.contains(where: needed.contains) }
         view.volatileGroups = polledBroker?.volatileGroups ?? []
-        view.warnings += [VoterStanding(view).warning, rivalryWarning].compactMap(\.self) + saveWarnings(members)
+        view.unsafeMoves = unsafeMoves
+        let versionWarning = view.unsafeMoves.map { ClusterWarning.brokerVersion($0).reason }
+        view.warnings += [versionWarning, VoterStanding(view).warning, rivalryWarning].compactMap(\.self)
+        view.warnings += saveWarnings(members)
         (view.nextVoters, view.resizes) = (nextVoters, resizeViews(view.partitions, at: now))
         view.areVotersChanged = election.list.isWritten
         view.roll = rollView(plan: view.plan, at: now)

@@ -18,6 +18,8 @@ package struct BrokerFacts: Hashable, Codable, Sendable {
     package var disks: DiskFacts?
     /// Those of the ``unmoved`` groups that stay after a drain, and have no other member.
     package var onlyCopies: String?
+    /// Why the broker's version cannot move replicas safely, and what to do. Muster then only monitors the cluster.
+    package var unsafeMoves: String?
 
     /// The most bytes of a text.
     static let longestText = 255
@@ -30,13 +32,14 @@ package struct BrokerFacts: Hashable, Codable, Sendable {
         case unmoved = "muster.unmoved"
         case throttles = "muster.throttles"
         case onlyCopies = "muster.only-copies"
+        case unsafeMoves = "muster.unsafe-moves"
     }
 
     /// The facts that safety rests on, as labels.
     var labels: [NodeAttributes.Tag] {
         Self.labels([
             (.room, room.map { "\($0)" }), (.rack, rack), (.cluster, cluster.map { String($0, radix: 16) }),
-            (.throttles, throttles.map { "\($0)" }), (.onlyCopies, onlyCopies),
+            (.throttles, throttles.map { "\($0)" }), (.onlyCopies, onlyCopies), (.unsafeMoves, unsafeMoves),
         ])
     }
 
@@ -63,6 +66,7 @@ package struct BrokerFacts: Hashable, Codable, Sendable {
         case .throttles: throttles = Bool(label.value)
         case .tags: tags = label.value.split(separator: ",").map(String.init)
         case .onlyCopies: onlyCopies = label.value.printable(atMost: Self.longestText)
+        case .unsafeMoves: unsafeMoves = label.value.printable(atMost: Self.longestText)
         case .unmoved: unmoved = label.value.printable(atMost: Self.longestText)
         }
         return true

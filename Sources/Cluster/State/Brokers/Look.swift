@@ -21,6 +21,8 @@ package struct Look: Hashable, Codable, Sendable {
         /// The members after the change that the broker is making now; nil if it changes nothing.
         package var becomes: [String]?
         package var voting = ReplicaReport.Voting.atOnce
+        /// The members that vote only once they have caught up, sorted; nil if every new member votes immediately.
+        package var nonVoters: [String]?
         /// The members, sorted by name.
         package var members: [Member]
         /// Their names in the order in which the broker elects them; nil if it has none, or does not tell.
@@ -96,6 +98,8 @@ package struct Look: Hashable, Codable, Sendable {
         /// The other brokers that run but have not responded in time, sorted; nil if there are none. What the look says of
         /// their replicas, and of the groups that they lead, is from an earlier response.
         package var late: [String]?
+        /// ``BrokerFacts/unsafeMoves``
+        package var unsafeMoves: String?
         /// Whether the node has found that the broker belongs to another cluster. No adapter says this.
         var isOfOtherCluster = false
 

@@ -14,12 +14,12 @@ import SWIM
 /// 8: the report says what the leader says of the other voters, and lists of those follow that are 1: behind; 2:
 /// unreached; 4: omitted; 16: the traffic follows; 32: the minimum in sync follows; 64: a copy stops writes; 128: the
 /// surplus voters follow. A 0 in place of these flags announces the replica's position: a byte with 1: it stands
-/// still; 2: it has risen lately; 8: there is none; and its value. With 4 the sole copies follow, and with 16 the
-/// replica's disk. The flags come after that.
+/// still; 2: it has risen lately; 8: there is none; and its value. With 4 the sole copies follow, with 16 the
+/// replica's disk, and with 32 the members that do not vote yet. The flags come after that.
 ///
 /// Nodes with protocol 1 know only the first flag, those with protocol 2 or 3 the first four, and those with protocol 4
 /// all but the last. Those with protocol 5 do not know the minimum, and those with protocol 6 nothing after it.
-/// The position needs protocol 9, and the sole copies and the disk protocol 11.
+/// The position needs protocol 9, and what follows it protocol 11.
 struct ReplicaPage: StatePage, Codable {
     private(set) var elements: [ReplicaReport] = []
     private(set) var size = 4
@@ -50,7 +50,8 @@ struct ReplicaPage: StatePage, Codable {
             (report.hasPreamble ? 2 : 0) + (report.position.map { ValueWriter.size(of: $0.value) } ?? 0)
             + (report.disk.map { ValueWriter.size(of: UInt64($0)) } ?? 0)
             + (report.soleCopies.map { 1 + $0.holders.count + $0.namesSize } ?? 0)
-        let rest = (report.hasMore ? 1 : 0) + position + peers + (report.traffic.map { ValueWriter.size(of: $0) } ?? 0)
+        let preamble = position + (report.nonVoters.map { 1 + $0.count } ?? 0)
+        let rest = (report.hasMore ? 1 : 0) + preamble + peers + (report.traffic.map { ValueWriter.size(of: $0) } ?? 0)
         return joiners.count * 16 + (topics.last == topic || topics.contains(topic) ? 0 : ValueWriter.size(of: topic))
             + references + numbers
             + rest + (report.minInSync == nil ? 0 : 1) + (report.surplusVoters.map { 1 + $0.count } ?? 0) + 1
@@ -106,6 +107,7 @@ struct ReplicaPage: StatePage, Codable {
                 copies.writeNames(to: &writer)
             }
             if let disk = report.disk { writer.write(number: Int(disk)) }
+            if let nonVoters = report.nonVoters { write(nonVoters, to: &writer) }
             writer.write(report.moreFlags)
             for list in report.peers?.filledLists ?? [] { write(list, to: &writer) }
             if let traffic = report.traffic { writer.write(number: traffic) }
@@ -153,7 +155,7 @@ struct ReplicaPage: StatePage, Codable {
             var more: UInt8 = flags & 128 == 0 ? 0 : try reader.read()
             if flags & 128 != 0, more == 0 {
                 let trend: UInt8 = try reader.read()
-                guard trend < 32, trend & 8 == 0 || trend & 3 == 0 && trend != 8 else { throw .badValue }
+                guard trend < 64, trend & 8 == 0 || trend & 3 == 0 && trend != 8 else { throw .badValue }
                 if trend & 8 == 0 {
                     report.position = ReplicaReport.Position(
                         value: try reader.readNumber(), isStill: trend & 1 != 0, isRising: trend & 2 != 0)
@@ -163,6 +165,7 @@ struct ReplicaPage: StatePage, Codable {
                     report.soleCopies = try SoleCopies(holders: holders, from: &reader)
                 }
                 if trend & 16 != 0 { report.disk = UInt8(try reader.readNumber(upTo: 254)) }
+                if trend & 32 != 0 { report.nonVoters = try readReferences(to: members, from: &reader) }
                 more = try reader.read()
             }
             if more & 8 != 0 { report.peers = try readPeers(more, among: members, from: &reader) }
@@ -210,7 +213,7 @@ extension ReplicaReport: PageElement {
     func urgency(since earlier: ReplicaReport) -> Urgency {
         guard group == earlier.group, isCaughtUp == earlier.isCaughtUp, refusal == earlier.refusal,
             preferredLeader == earlier.preferredLeader, upcomingVoters == earlier.upcomingVoters,
-            peers == earlier.peers, surplusVoters == earlier.surplusVoters,
+            peers == earlier.peers, surplusVoters == earlier.surplusVoters, nonVoters == earlier.nonVoters,
             minInSync == earlier.minInSync, copyStopsWrites == earlier.copyStopsWrites, soleCopies == earlier.soleCopies
         else { return .news }
         let isGrowth =
@@ -221,10 +224,10 @@ extension ReplicaReport: PageElement {
 
     fileprivate var hasMore: Bool { moreFlags != 0 || hasPreamble }
 
-    fileprivate var hasPreamble: Bool { position != nil || soleCopies != nil || disk != nil }
+    fileprivate var hasPreamble: Bool { position != nil || soleCopies != nil || disk != nil || nonVoters != nil }
 
     fileprivate var preambleFlags: UInt8 {
-        let parts: UInt8 = (soleCopies == nil ? 0 : 4) | (disk == nil ? 0 : 16)
+        let parts: UInt8 = (soleCopies == nil ? 0 : 4) | (disk == nil ? 0 : 16) | (nonVoters == nil ? 0 : 32)
         guard let position else { return parts | 8 }
         return parts | (position.isStill ? 1 : 0) | (position.isRising ? 2 : 0)
     }
@@ -261,6 +264,7 @@ extension ReplicaReport: PageElement {
         guard version < ProtocolVersion.acceptance else { return report }
         report.soleCopies = nil
         report.disk = nil
+        report.nonVoters = nil
         guard version < ProtocolVersion.progress else { return report }
         report.position = nil
         guard version < ProtocolVersion.restart else { return report }
@@ -287,6 +291,7 @@ extension ReplicaReport: PageElement {
             !group.learners.contains(where: group.voters.contains)
         else { return false }
         if let surplusVoters, !surplusVoters.allSatisfy(group.voters.contains) { return false }
+        if let nonVoters, !nonVoters.allSatisfy(group.voters.contains) { return false }
         if let holders = soleCopies?.holders, holders.isEmpty || !holders.allSatisfy(group.voters.contains) {
             return false
         }

@@ -399,6 +399,11 @@ extension ReplicaTable.Row {
         return place.flatMap { holders[$0].report.minInSync }
     }
 
+    /// ``ReplicaReport/nonVoters``
+    func nonVoters(of group: GroupConfiguration) -> [MemberID]? {
+        holders.indices.first { holders[$0].report.group == group }.flatMap { holders[$0].report.nonVoters }
+    }
+
     /// Whether the group takes no writes while a further replica catches up.
     func copyStopsWrites(of group: GroupConfiguration) -> Bool {
         holders.indices.contains { holders[$0].report.copyStopsWrites == true && holders[$0].report.group == group }

@@ -8,7 +8,8 @@ extension GroupStanding where Node == MemberID {
             voters: group.voters.map { Voter(node: $0, condition: evidence.condition(of: $0, in: group, row)) },
             leader: group.leader,
             replicationFactor: row.replicationFactor > 0 ? row.replicationFactor : group.voters.count,
-            voting: row.voting, minInSync: row.minInSync(of: group), phase: evidence.phase(of: group, row))
+            voting: row.voting, minInSync: row.minInSync(of: group), phase: evidence.phase(of: group, row),
+            nonVoters: row.nonVoters(of: group))
     }
 }
 
@@ -81,7 +82,7 @@ extension Look.Group {
         }
         return GroupStanding(
             voters: voters, leader: leader, replicationFactor: wants, voting: voting,
-            minInSync: StateMutant.ignoresMinimums.isActive ? nil : needs)
+            minInSync: StateMutant.ignoresMinimums.isActive ? nil : needs, nonVoters: nonVoters)
     }
 }
 

@@ -29,7 +29,7 @@ package enum GroupPhase: Codable, Sendable {
 /// Health, stops, the check before a change, the pace of copies and `muster inspect` all ask this value. `Node` is a
 /// member's identity, or the broker's own name for it.
 package struct GroupStanding<Node: Equatable> {
-    /// A member that votes.
+    /// A member that votes, or is among ``nonVoters``.
     package struct Voter {
         package var node: Node
         package var condition: ReplicaCondition
@@ -44,13 +44,15 @@ package struct GroupStanding<Node: Equatable> {
     /// How many replicas must be in sync for writes; nil if the broker asks for no more than ``voting`` does.
     package var minInSync: Int?
     package var phase = GroupPhase.established
+    /// The members that count for no majority until they have caught up; nil if every new member votes immediately.
+    package private(set) var nonVoters: [Node]?
 
     init(
         voters: [Voter], leader: Node?, replicationFactor: Int, voting: ReplicaReport.Voting, minInSync: Int? = nil,
-        phase: GroupPhase = .established
+        phase: GroupPhase = .established, nonVoters: [Node]? = nil
     ) {
         (self.voters, self.leader, self.replicationFactor) = (voters, leader, replicationFactor)
-        (self.voting, self.minInSync, self.phase) = (voting, minInSync, phase)
+        (self.voting, self.minInSync, self.phase, self.nonVoters) = (voting, minInSync, phase, nonVoters)
     }
 
     // MARK: - Is it in sync?
@@ -58,8 +60,11 @@ package struct GroupStanding<Node: Equatable> {
     /// Nil if the node is no voter.
     package subscript(node: Node) -> ReplicaCondition? { voters.first { $0.node == node }?.condition }
 
-    package var inSync: Int { voters.count { $0.condition == .inSync } }
-    package var reached: Int { voters.count(where: \.condition.isReached) }
+    package func hasVote(_ node: Node) -> Bool { nonVoters?.contains(node) != true }
+
+    package var votes: Int { nonVoters == nil ? voters.count : voters.count { hasVote($0.node) } }
+    package var inSync: Int { voters.count { $0.condition == .inSync && hasVote($0.node) } }
+    package var reached: Int { voters.count { $0.condition.isReached && hasVote($0.node) } }
     package var isLed: Bool { leader.flatMap { self[$0] }?.isReached ?? false }
 
     /// Whether fewer replicas are in sync than it should have.
@@ -68,7 +73,7 @@ package struct GroupStanding<Node: Equatable> {
     // MARK: - How many are needed?
 
     /// How many voters must take part to elect a leader, or to change the group.
-    package var neededToDecide: Int { voting.quorum(of: voters.count) }
+    package var neededToDecide: Int { voting.quorum(of: votes) }
     /// How many voters must be in sync for a write.
     package var neededForWrites: Int { max(neededToDecide, minInSync ?? 0) }
     /// How many more replicas may fail before writes stop. Negative if they have stopped.
@@ -95,10 +100,11 @@ package struct GroupStanding<Node: Equatable> {
         return group
     }
 
-    /// The group with a new member that votes at once, and has no data yet.
+    /// The group with a new member that has no data yet.
     func adding(_ node: Node) -> GroupStanding {
         var group = dropping(node)
         group.voters.append(Voter(node: node, condition: .catchingUp))
+        group.nonVoters?.append(node)
         return group
     }
 

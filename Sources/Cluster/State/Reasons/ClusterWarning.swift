@@ -5,6 +5,7 @@ enum ClusterWarning {
     /// The kinds of warning.
     enum Code: String, RuleCode {
         case anotherBalancer = "another-balancer"
+        case brokerVersion = "broker-version"
         case copiesUnthrottled = "copies-unthrottled"
         case diskFull = "disk-full"
         case diskMovesFail = "disk-moves-fail"
@@ -22,6 +23,8 @@ enum ClusterWarning {
 
     /// Another tool has undone Muster's moves, last that of this partition.
     case anotherBalancer(PartitionID)
+    /// The text says why the broker's version cannot move replicas safely.
+    case brokerVersion(String)
     case copiesUnthrottled(from: NameList)
     case diskFull(NameList, percent: Int)
     /// The text says why replicas do not move between the disks of a node.
@@ -48,6 +51,8 @@ enum ClusterWarning {
             return Code.anotherBalancer.reason(
                 "another tool has undone Muster's moves three times, most recently for \(partition), so Muster has "
                     + "stopped rebalancing: switch the other balancer off, and run 'muster plan resume'")
+        case .brokerVersion(let text):
+            return Code.brokerVersion.reason("Muster moves nothing: \(text)")
         case .copiesUnthrottled(let nodes):
             return Code.copiesUnthrottled.reason(
                 "Muster cannot throttle replication from \(nodes.text), so it only spaces the copies out and can "

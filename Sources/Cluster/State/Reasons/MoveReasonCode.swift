@@ -17,4 +17,6 @@ enum MoveReasonCode: String, RuleCode {
     case dataLoss = "data-loss"
     /// One node takes over the replicas of another.
     case replacement
+    /// The partition tolerates fewer failures during the move, so that needs approval.
+    case weakerMeanwhile = "weaker-meanwhile"
 }

@@ -5,6 +5,7 @@ package enum ObjectionCode: String, RuleCode {
     case olderRelease = "older-release"
     case actNever = "act-never"
     case stateNotWritten = "state-not-written"
+    case brokerVersion = "broker-version"
     case paused
     case tooManyDirectives = "too-many-directives"
     case rollUnderWay = "roll-under-way"

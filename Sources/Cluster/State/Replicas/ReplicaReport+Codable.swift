@@ -25,6 +25,7 @@ extension ReplicaReport {
         var position: Position?
         var soleCopies: SoleCopies?
         var disk: UInt8?
+        var nonVoters: [MemberID]?
     }
 
     /// Decodes a report.
@@ -38,7 +39,7 @@ extension ReplicaReport {
         (refusal, written, traffic, peers) = (read.refusal, read.written, read.traffic, read.peers)
         (minInSync, copyStopsWrites) = (read.minInSync, read.copyStopsWrites)
         (surplusVoters, position) = (read.surplusVoters, read.position)
-        (soleCopies, disk) = (read.soleCopies, read.disk)
+        (soleCopies, disk, nonVoters) = (read.soleCopies, read.disk, read.nonVoters)
     }
 
     /// Encodes the report.
@@ -48,7 +49,8 @@ extension ReplicaReport {
             wantedReplicas: wantedReplicas, voting: voting, preferredLeader: preferredLeader,
             upcomingVoters: upcomingVoters, inSync: inSync, hasNoneInSync: hasNoneInSync, refusal: refusal,
             written: written, traffic: traffic, peers: peers, minInSync: minInSync, copyStopsWrites: copyStopsWrites,
-            surplusVoters: surplusVoters, position: position, soleCopies: soleCopies, disk: disk
+            surplusVoters: surplusVoters, position: position, soleCopies: soleCopies, disk: disk,
+            nonVoters: nonVoters
         ).encode(to: encoder)
     }
 }

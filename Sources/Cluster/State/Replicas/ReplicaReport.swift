@@ -15,6 +15,7 @@ public struct ReplicaReport: Hashable, Codable, Sendable {
     /// How the members decide.
     public var voting = Voting.promoted
     private var hasPeers: Bool = false
+    private var votesAfterCopy: Bool = false
     private var wanted: Int16?
     /// The bytes that are here.
     public var bytes: UInt64
@@ -46,6 +47,7 @@ public struct ReplicaReport: Hashable, Codable, Sendable {
         var surplusVoters: [MemberID]?
         var position: Position?
         var soleCopies: SoleCopies?
+        var nonVoters: [MemberID] = []
     }
 
     private var details: Details {
@@ -106,6 +108,13 @@ public struct ReplicaReport: Hashable, Codable, Sendable {
     var soleCopies: SoleCopies? {
         get { storedDetails?.soleCopies }
         set { details.soleCopies = newValue }
+    }
+
+    /// Those of the group's voters that the broker lets vote only once they have caught up; nil if it lets every new member
+    /// vote immediately. Unlike learners, they need no step for that.
+    var nonVoters: [MemberID]? {
+        get { votesAfterCopy ? storedDetails?.nonVoters ?? [] : nil }
+        set { (votesAfterCopy, details.nonVoters) = (newValue != nil, newValue ?? []) }
     }
 
     /// A number that rises whenever a replica stores something. It compares only with the same replica's.

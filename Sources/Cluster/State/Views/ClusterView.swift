@@ -42,6 +42,8 @@ public struct ClusterView: Sendable {
     package var strangers: [BrokerIdentity] = []
     /// How much the coordinator may do.
     package var act = ClusterConfiguration.Act.always
+    /// ``BrokerFacts/unsafeMoves``, if that is why ``act`` is `never`.
+    package var unsafeMoves: String?
     /// Whether anything is paused, cancelled or rolled back that `plan resume` would end.
     var isResumable = false
     /// What the coordinator proposes.

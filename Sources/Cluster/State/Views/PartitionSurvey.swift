@@ -118,11 +118,12 @@ package struct PartitionSurvey: Sendable {
     /// What the node knows about a partition, without its route.
     func view(of row: ReplicaTable.Row) -> PartitionView {
         let group = evidence.group(of: row)
+        let nonVoters = group.flatMap(row.nonVoters(of:)) ?? []
         func replica(of id: MemberID) -> PartitionView.Replica {
             let condition = group.map { evidence.condition(of: id, in: $0, row) } ?? .unknown
             let place = row.place(of: id)
             return PartitionView.Replica(
-                id, isVoter: group?.voters.contains(id) ?? false, condition,
+                id, isVoter: group?.voters.contains(id) == true && !nonVoters.contains(id), condition,
                 bytes: place.map { row.holders[$0].report.bytes } ?? 0,
                 totalBytes: place.map { row.holders[$0].report.totalBytes } ?? 0)
         }

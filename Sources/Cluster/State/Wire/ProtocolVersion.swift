@@ -40,7 +40,8 @@ enum ProtocolVersion {
     /// The first protocol version in which members read the disks of a node, and the orders for single disks.
     static let disks = 10
 
-    /// The first protocol version in which members read which losses an operator has accepted, and the disk of each replica.
+    /// The first protocol version in which members read which losses an operator has accepted, the disk of each replica,
+    /// the members that do not vote yet, and that a broker cannot move replicas safely.
     static let acceptance: Int = 11
 
     /// The first protocol version in which members read that a node cannot save its state, and voters save for it.

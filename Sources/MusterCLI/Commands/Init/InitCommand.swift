@@ -79,7 +79,6 @@ struct InitCommand: AsyncParsableCommand {
         let needs = try broker.map { try Self.addNeeds(beside: $0, to: &draft, on: host, file: file) } ?? AdapterNeeds()
         for warning in needs.warnings { Terminal.say("warning: \(warning)") }
         let description = try await describe(kind, draft, variables: needs.variables)
-        if let caveat = kind?.caveat(about: description?.broker) { Terminal.say("warning: \(caveat)") }
         let ownHost = description.flatMap { kind?.profile.hostOfNode($0.node) }
         let plan = InitPlan(
             hosts: description?.hosts ?? [], racks: description?.racks ?? [:], name: draft.value("node.name")

@@ -73,9 +73,7 @@ struct InspectCommand: AsyncParsableCommand {
             throw ValidationError("--kafka-dir requires Kafka, but this is \(kind.title)")
         }
         let cluster = try await source.read()
-        if let caveat = source.kind?.caveat(about: cluster.survey.overview?.broker) {
-            Terminal.say("warning: \(caveat)")
-        }
+        if let text = cluster.look.heading.unsafeMoves { Terminal.say("warning: Muster moves nothing: \(text)") }
         let format = json ? .json : output
         if format == .cluster {
             let (file, kept) = cluster.clusterFile()
