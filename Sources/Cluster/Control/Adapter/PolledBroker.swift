@@ -482,7 +482,9 @@ struct PolledBroker: Codable {
         guard own.lag != 0, let position = group.position ?? group.stored else { return }
         let earlier = former.report?.position?.value
         entry.roseAt = earlier.flatMap { position > $0 ? now : former.roseAt }
-        let isRising = entry.roseAt.map { now - $0 < Self.risePatience } ?? false
+        // Muster itself pauses copies for one poll, however long that takes.
+        let wasStill = former.report?.position?.isStill == true
+        let isRising = entry.roseAt.map { now - $0 < Self.risePatience || !wasStill } ?? false
         entry.report?.position = ReplicaReport.Position(
             value: position, isStill: position == earlier, isRising: isRising)
         // Only later polls can show that it has stopped moving.

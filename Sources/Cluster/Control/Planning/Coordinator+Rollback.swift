@@ -13,7 +13,13 @@ extension Coordinator {
         let begun = target.goals.filter { !$0.isRollback && !PlanningMutant.rollbackStopsOnly.isActive }
         var refused: [Refusal] = []
         var ways: [Goal] = []
-        for goal in begun.filter(\.isActive) + begun.reversed().filter({ $0.outcome == .done }) {
+        let undone = begun.filter(\.isActive) + begun.reversed().filter { $0.outcome == .done }
+        // A move that was given up may have left an extra voter, which no plan removes during a rollback.
+        let interrupted = begun.filter { goal in
+            goal.isOver && situation.diagnosis(of: goal.partition, in: table)?.surplusVoters.isEmpty == false
+                && !undone.contains { $0.partition == goal.partition }
+        }
+        for goal in undone + interrupted {
             guard !goal.change.isCreation, let former = goal.former else {
                 let text = "\(goal.partition) did not exist before: a rollback deletes nothing"
                 if goal.outcome == .done { refused.append(Refusal(goal.partition, .rollbackImpossible, text)) }

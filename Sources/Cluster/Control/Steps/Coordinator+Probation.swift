@@ -28,6 +28,7 @@ extension Coordinator {
     private var stalledReplicas: [(member: MemberID, partition: PartitionID)] {
         situation.diagnoses.withProgress.flatMap { partition in
             partition.progress.filter { $0.state == .stalled && partition[$0.member]?.condition == .failed }
+                .filter { !situation.diagnoses.flows.isCauseUnknown(of: $0, in: partition) }
                 .map { ($0.member, partition.id) }
         }
     }

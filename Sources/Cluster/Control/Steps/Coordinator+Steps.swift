@@ -61,11 +61,14 @@ extension Coordinator {
         situation.now - max(transfer.progressAt, transfer.waitedAt ?? transfer.progressAt) >= configuration.stallAfter
     }
 
-    /// The copies that a goal waits for, as far as they have a leader to copy from.
+    /// The copies that a goal waits for, as far as they have a leader and a rate to copy with. One that is to be taken
+    /// back counts until it has provably failed.
     private func copies(of goal: Goal, _ partition: Diagnosis) -> [ReplicaProgress] {
-        guard goal.ending == nil, !partition.progress.isEmpty else { return [] }
+        guard !partition.progress.isEmpty else { return [] }
         let receivers = goal.change.isCreation ? goal.change.target : goal.receivers
-        return partition.progress.filter { receivers.contains($0.member) && $0.state != .disconnected }
+        let idle: [ReplicaProgress.State] =
+            [.disconnected, .throttled] + (goal.ending == nil ? [] : [.stalled, .stopped])
+        return partition.progress.filter { receivers.contains($0.member) && !idle.contains($0.state) }
     }
 
     /// The transfer with what has been copied since the last tick.
@@ -173,9 +176,12 @@ extension Coordinator {
                 !PlanningMutant.waitsForTheLost.isActive
             {
                 if rules.leaving.isEmpty, rules.joining.isEmpty { return .done }
-                let text = "no longer needed: another member is lost or drained, so the partition is planned again"
-                goal.move.reasons.insert(MoveReasonCode.notNeeded.reason(text), at: 0)
-                return .cancelled
+                // The next plan would drop a member that is only restarting, in place of the one that is to leave.
+                if hasLoss || partition.voters.count <= change.target.count {
+                    let text = "no longer needed: another member is lost or drained, so the partition is planned again"
+                    goal.move.reasons.insert(MoveReasonCode.notNeeded.reason(text), at: 0)
+                    return .cancelled
+                }
             }
             transfer.state = state
             goal.wait = goal.ending != nil && state == .removing ? .unsafe : rules.obstacle
@@ -257,7 +263,8 @@ extension Coordinator {
         guard goal.ending == nil else { return end(&goal, as: .stalled) }
         let begun = goal.receivers.filter { partition[$0] != nil && !partition.isInSync($0) }
         let hasSource = partition.group.leader.map(partition.isInSync) ?? false
-        for id in StepMutant.blamesBystanders.isActive ? goal.receivers : hasSource ? begun : [] {
+        for id in StepMutant.blamesBystanders.isActive ? goal.receivers : hasSource ? begun : []
+        where partition.progress(of: id)?.state != .throttled {
             noteFailedCopy(by: id, of: goal.partition)
         }
         // A broker that makes the change by itself would go on with it for ever.

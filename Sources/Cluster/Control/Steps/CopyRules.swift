@@ -117,10 +117,9 @@ struct CopyRules {
             CopyMutant.judgesByTheWholeMove.isActive
             ? planned.compactMap(need).max() : pairing.leaver(for: joiner, among: planned).flatMap(need)
         let urgent: [MemberID] = settled.filter { id in
-            guard target.contains(id), !irreplaceable.contains(id), !isRollback, let need = need(of: id) else {
-                return false
-            }
-            return purpose.map { need == .lost && $0 != .lost } ?? true
+            guard target.contains(id), !isRollback, let need = need(of: id) else { return false }
+            // A copy that has lost its purpose is the node that an irreplaceable member was lacking.
+            return purpose.map { need == .lost && $0 != .lost && !irreplaceable.contains(id) } ?? true
         }
         let fitting: [MemberID] = urgent.filter { fits(joiner, replacing: $0) }
         let takers: [MemberID] = CopyMutant.neverTakesOver.isActive ? [] : fitting.filter(voters.contains)

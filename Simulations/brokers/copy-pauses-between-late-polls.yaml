@@ -1,6 +1,8 @@
 # A copy fills its link, so that polls wait for almost half of stall_after.
+#
+# Why this exists: Muster pauses the copy for one poll, and the next position comes much later.
 format: 1
-name: late-polls-look-like-a-stall
+name: copy-pauses-between-late-polls
 about: A copy that advances is not reported as stalled.
 seeds: [5101591]
 run: {until: 51s, ends: settled}

@@ -1,6 +1,9 @@
-# If a broker in maintenance mode stops replicating, status names the lagging broker, but no cause.
+# The storage of a broker in maintenance mode hangs.
+#
+# Why this exists: its replicas are not rebuilt, but status has to say why they lag.
 format: 1
-name: drained-broker-stalls-without-a-cause
+name: broker-stalls-in-maintenance
+about: A stall in maintenance mode is reported, and nothing is rebuilt.
 seeds: [9100504]
 run: {warmup: 20s, until: 233s, ends: settled}
 nodes:
@@ -22,4 +25,9 @@ links: {default: {latency: {uniform: {min: 1ms, max: 10ms}}}}
 timeline:
 - {at: 2s, for: 394s, broker-drain: n6}
 - {at: 42s, for: 400s, broker-fault: {nodes: n6, how: storage-hangs}}
-expect: {always: [it-ends]}
+expect:
+  always: [it-ends]
+  never:
+    - {plan: copies, by: all, from: 42s}
+  eventually:
+    - {reports: replica-stalled, about: n6, within: 40s, after: 42s}

@@ -1,6 +1,9 @@
-# A stream doubles during a copy, beside a broker that does not report progress.
+# A drain is taken back while all followers lag, and the broker reports no progress.
+#
+# Why this exists: the cancel has to wait for the followers, which is no stall of the copy.
 format: 1
-name: unmeasured-copy-is-abandoned
+name: unmeasured-copy-waits-for-its-cancel
+about: A copy of unknown progress does not stall while it waits to be cancelled.
 seeds: [6104581]
 run: {warmup: 30s, until: 430s, quiet: 10s, ends: settled}
 nodes: {count: 5, config: {recover_after: 20s, stall_after: 20s, act: on-events}}

@@ -1,6 +1,9 @@
-# While polls are slow, partitions can be reported as leaderless. The cause is not known.
+# The polls of a broker with unreplicated streams time out.
+#
+# Why this exists: no other broker has these streams, so nothing says that they have lost their leader.
 format: 1
-name: slow-polls-look-leaderless
+name: only-replica-polls-slowly
+about: A slow broker with the only replica is unknown, not leaderless.
 seeds: [9301920]
 nodes:
   count: 3
