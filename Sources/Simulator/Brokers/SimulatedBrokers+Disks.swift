@@ -241,13 +241,14 @@ extension SimulatedBrokers {
 
     // MARK: - Results
 
-    /// Whether a replica of a group would fit on one of the open disks of a node. The planner's figures are rounded.
-    func fitsOnADisk(_ index: Int, at node: Int) -> Bool {
+    /// Whether a replica of a group would fit on one of the open disks of a node, up to a percentage of it.
+    func fitsOnADisk(_ index: Int, at node: Int, percent: UInt64) -> Bool {
         guard let layout = model.disks else { return true }
         let used: [UInt64] = usedBytes(of: node)
         return layout.sizes.indices.contains { disk in
             !processes[node].disks.cordoned.contains(disk) && !hasFailed(disk, at: node)
-                && used[disk].addingSaturating(groups[index].size) <= layout.sizes[layout.volume(of: disk)] / 100 * 83
+                && used[disk].addingSaturating(groups[index].size) <= layout.sizes[layout.volume(of: disk)] / 100
+                    * percent
         }
     }
 

@@ -78,9 +78,13 @@ extension SimulatedBrokers {
 
     /// Whether a node's replicas, with one of this group, take more than 85 % of its disk or reach its broker's limit.
     /// Other data counts only if it was there from the start: later data may have come too late for any program to know.
-    func isOverfilled(_ node: Int, with index: Int) -> Bool {
+    ///
+    /// - Parameter percent: how full one of several disks may get. The default excuses the planner's rounded figures.
+    func isOverfilled(_ node: Int, with index: Int, percent: UInt64 = 83) -> Bool {
         guard let disk = processes[node].disk else { return false }
-        guard fitsOnADisk(index, at: node) || groups[index].replica(at: node) != nil else { return true }
+        guard fitsOnADisk(index, at: node, percent: percent) || groups[index].replica(at: node) != nil else {
+            return true
+        }
         var free = disk.free
         for other in groups.indices where other == index || groups[other].replicas.contains(where: { $0.node == node })
         {

@@ -68,7 +68,7 @@ extension Engine {
             }
             return silence(of: name, at: node)
         case .add(let name):
-            if let joiner = brokers.names.firstIndex(of: name), brokers.isOverfilled(joiner, with: index) {
+            if let joiner = brokers.names.firstIndex(of: name), brokers.isOverfilled(joiner, with: index, percent: 85) {
                 return "the copy fills the disk of \(name)"
             }
             if let limit = brokers.names.firstIndex(of: name).flatMap({ brokers.limit(exceededOn: $0, by: index) }) {
