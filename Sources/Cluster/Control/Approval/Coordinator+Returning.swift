@@ -60,7 +60,9 @@ extension Coordinator {
                 + won.compactMap { givingBack($0, from: name, in: table) }
             let possible = returns.filter { !moving.contains($0.partition) && active[$0.partition] == nil }
             plan.moves += possible
-            if returns.isEmpty, !(formerlyLed + won).contains(where: { active[$0.id] != nil }) {
+            // After a brief maintenance the node still leads, although the broker has been asked for other leaders.
+            let isSettled = own.allSatisfy { $0.age(at: situation.now) >= configuration.stabilize }
+            if returns.isEmpty, isSettled, !(formerlyLed + won).contains(where: { active[$0.id] != nil }) {
                 for record in own { end(record, .done, "\(name) has its leaders back") }
             } else {
                 basis.leavesOut = true
