@@ -4,7 +4,7 @@
 format: 1
 name: returner-spreads-once
 about: A replica that leaves a crowded rack does not move again for the balance.
-seeds: [284]
+seeds: [284, 537366744]
 run: {until: 121s}
 nodes:
   count: 4

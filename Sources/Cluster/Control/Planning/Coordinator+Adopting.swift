@@ -98,7 +98,8 @@ extension Coordinator {
         }
         target.adopt(adopted, limit: configuration.scale.largestPlan)
         let copying = adopted.lazy.map(\.move).filter { $0.isBalance && !$0.add.isEmpty }
-        if basis.isByLoad, !copying.isEmpty { loadTrigger.noteCopies(Array(copying), at: situation.now) }
+        let lasting = Array(copying) + adopted.map(\.move).filter { $0.cause == .crowding }
+        if basis.isByLoad, !lasting.isEmpty { loadTrigger.noteCopies(lasting, at: situation.now) }
         if basis.permissions.due >= .copies, adopted.contains(where: \.move.isBalance) {
             // Its leaders suit the load only if that is known, and if all its copies are made.
             let isComplete =

@@ -53,7 +53,7 @@ package struct LoadTrigger: Codable {
     /// The nodes have changed, so that the leaders may be uneven for another reason than noise.
     mutating func noteEvent() { ledAt = nil }
 
-    /// Remembers the moves with which a plan rebalances the load, so that the next plans do not undo them.
+    /// Remembers the moves with which a plan rebalances or spreads replicas, so that the next plans do not undo them.
     mutating func noteCopies(_ moves: [Move], at now: Instant) {
         rounds.removeAll { now - $0.at >= Self.averagingTime || PlanningMutant.remembersOnePlan.isActive }
         rounds.append(Round(moves: moves, at: now))

@@ -69,8 +69,13 @@ extension Coordinator {
         rules.complete += whole
         let leaving: [MemberID] = rules.settled.filter { !target.contains($0) }
         (rules.balanced, rules.irreplaceable) = (transfer.balanced, transfer.irreplaceable)
-        if goal.isRollback || goal.move.class == .drain && transfer.copiedBytes > goal.bytes / 2 {
-            // To drop the copy of a drain that was taken back would waste more than it saves.
+        let spreads: Bool = rules.copies.contains { copy in
+            leaving.contains {
+                rules.pairing.crowding(by: copy, replacing: $0) < rules.pairing.crowding(by: $0, replacing: $0)
+            }
+        }
+        if goal.isRollback || goal.move.class == .drain && (transfer.copiedBytes > goal.bytes / 2 || spreads) {
+            // To drop the copy of a drain that was taken back would waste more than it saves, or leave a rack shared.
             rules.balanced = leaving
         } else if goal.isForced, transfer.copied.isEmpty, !partition.lacksReplica,
             leaving.allSatisfy({ rules.need(of: $0) ?? .balanced == .balanced })

@@ -25,7 +25,7 @@ struct CopyRules {
         case stalled
         /// No member needs replacing.
         case needless
-        /// It only improves the balance, and holds up a repair that needs another rack.
+        /// It only improves the balance or has not begun, and holds up a repair that needs another rack.
         case inTheWay
     }
 
@@ -123,7 +123,8 @@ struct CopyRules {
         }
         let fitting: [MemberID] = urgent.filter { fits(joiner, replacing: $0) }
         let takers: [MemberID] = CopyMutant.neverTakesOver.isActive ? [] : fitting.filter(voters.contains)
-        if purpose == .balanced, fitting.isEmpty, !isComplete, receivers.contains(joiner),
+        let mayYield: Bool = purpose == .balanced || purpose == .drained && partition[joiner] == nil
+        if mayYield, fitting.isEmpty, !isComplete, receivers.contains(joiner),
             urgent.contains(where: { need(of: $0) == .lost }), !CopyMutant.copiesHoldUpRecovery.isActive
         {
             return .drop(.inTheWay)
@@ -188,6 +189,9 @@ struct CopyRules {
 
     /// Whether a copy may replace a member for which it was not planned: no node in a better rack is free.
     private func fits(_ joiner: MemberID, replacing id: MemberID) -> Bool {
+        var pairing: Pairing = pairing
+        // Only a running copy is worth a place beside a replica that is being drained.
+        if partition[joiner] == nil { pairing.isEmptied = { _ in false } }
         let crowding: Int = pairing.crowding(by: joiner, replacing: id)
         return !roster.entries.contains { entry in
             partition[entry.id] == nil && node(entry.id).state == .up

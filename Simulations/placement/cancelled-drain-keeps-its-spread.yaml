@@ -1,6 +1,9 @@
-# A drain is taken back while its copy would also have separated two replicas that share a rack.
+# A drain is taken back while its copy would also separate two replicas that share a rack.
+#
+# Why this exists: the copy was dropped, and the next plan began it again.
 format: 1
-name: cancelled-drain-is-copied-again
+name: cancelled-drain-keeps-its-spread
+about: The copy of a drain that is taken back goes on if it reaches a free rack.
 seeds: [1202874540]
 run: {warmup: 30s, until: 246s, ends: settled}
 nodes: {count: 6, racks: 3, config: {recover_after: 40s, stall_after: 40s, act: always, scale: 1}}
