@@ -85,7 +85,8 @@ struct GroupRules {
         let isUrgent = removed.contains { !isAvailable($0, in: before) }
         // A lost member goes first, whatever its rack. Then only the members that have joined for it are a choice.
         let wasLostLater = removed.allSatisfy(before.availableAtJoin.contains)
-        let replacements = wasLostLater ? [] : Array(old.voters.dropFirst(before.replicationFactor))
+        let replacements =
+            wasLostLater ? [] : old.voters.dropFirst(before.replicationFactor).filter(before.newcomers.contains)
         // If a partition that was crowded before may stay so, only its new members count.
         let planned =
             spreadsUnasked ? new.voters : old.voters.dropFirst(before.replicationFactor).filter(new.voters.contains)

@@ -113,6 +113,10 @@ struct ReplicaGroup {
     var learnerSince: UInt64 = 0
     /// The voters that were or seemed available when the last voter was added.
     var availableAtJoin: [MemberID] = []
+    /// The members that have joined since it last had no voter too many.
+    var newcomers: [MemberID] = []
+    /// By node: whether it was to get no replicas when the last member joined.
+    var passedOverAtJoin: [Bool] = []
     /// Whether it should exist: Muster manages it, or an application has created it and not deleted it.
     var isWanted = true
     /// One exists only while its holder is a voter.

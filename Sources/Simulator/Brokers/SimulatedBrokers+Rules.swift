@@ -92,4 +92,44 @@ extension SimulatedBrokers {
         }
         return free < max(disk.capacity / 100 * 15, disk.reserve)
     }
+
+    /// Whether a node has no room for a replica of a group once it holds the other replicas that have to move, and that
+    /// need its rack as much. One of them then has to share a rack, and it may as well be this one.
+    ///
+    /// If the node is giving up that replica, it may be emptying its disk. Then that disk's replicas need the others.
+    func isNeededByOthers(_ node: Int, than group: ReplicaGroup) -> Bool {
+        guard let disk = processes[node].disk else { return false }
+        let emptied: Int? = model.disks == nil ? nil : group.replica(at: node)?.disk
+        var spare: [UInt64] = [disk.free - min(disk.free, max(disk.capacity / 100 * 15, disk.reserve))]
+        if let layout = model.disks {
+            spare = layout.sizes.indices.map { place in
+                let isClosed =
+                    place == emptied || processes[node].disks.cordoned.contains(place) || hasFailed(place, at: node)
+                let ceiling = layout.sizes[layout.volume(of: place)] / 100 * 83
+                return isClosed ? 0 : ceiling - min(ceiling, layout.other.dropFirst(place).first ?? 0)
+            }
+        }
+        var claims: [UInt64] = []
+        for other in groups where other.partition != group.partition {
+            if let replica = other.replica(at: node) {
+                let place: Int = model.disks == nil ? 0 : replica.disk ?? 0
+                if place == emptied { claims.append(other.size) } else { spare[place] -= min(spare[place], other.size) }
+                continue
+            }
+            let voters: [Int] = nodes(of: other.configuration.voters)
+            let staying: [Int] = voters.filter { openSince[$0] != nil }
+            if staying.count < voters.count, !staying.contains(where: { racks[$0] == racks[node] }) {
+                claims.append(other.size)
+            }
+        }
+        func take(_ bytes: UInt64) -> Bool {
+            guard let place = spare.indices.max(by: { spare[$0] < spare[$1] }), spare[place] >= bytes else {
+                return false
+            }
+            spare[place] -= bytes
+            return true
+        }
+        for bytes in claims { _ = take(bytes) }
+        return !take(group.size)
+    }
 }

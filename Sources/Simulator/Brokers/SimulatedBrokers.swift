@@ -106,7 +106,7 @@ struct SimulatedBrokers {
     /// The latest changes of groups, for a replay; nil if there is none.
     var reconfigurations: [Reconfiguration]?
     /// By node: since when it can get replicas; nil: it cannot.
-    private var openSince: [UInt64?]
+    private(set) var openSince: [UInt64?]
     /// By node: whether the coordinator avoids it for the group that is changing.
     private var isPassedOver: [Bool]
     /// The brokers, by node.
@@ -389,6 +389,13 @@ struct SimulatedBrokers {
         if before.exists, next.learners.contains(where: { !former.contains($0) }) {
             groups[index].learnerSince = copiedUntil
         }
+        let joiners = (next.voters + next.learners).filter { !former.contains($0) }
+        if before.exists, !joiners.isEmpty {
+            groups[index].newcomers += joiners
+            groups[index].passedOverAtJoin = isPassedOver
+        } else if next.voters.count <= before.replicationFactor, next.learners.isEmpty {
+            (groups[index].newcomers, groups[index].passedOverAtJoin) = ([], [])
+        }
         let changeBegan = groups[index].learnerSince
         let permitted = permittedNodes(for: before)
         var rules = GroupRules(
@@ -396,7 +403,10 @@ struct SimulatedBrokers {
             up: names.indices.map { reach($0, $0) }, permitted: permitted,
             open: openSince.indices.map { node in
                 guard let since = openSince[node], !isPassedOver[node], permitted[node] else { return false }
-                if racks[node] != nil, isOverfilled(node, with: index) { return false }
+                if joiners.isEmpty, before.passedOverAtJoin.dropFirst(node).first == true { return false }
+                if racks[node] != nil, isOverfilled(node, with: index) || isNeededByOthers(node, than: before) {
+                    return false
+                }
                 // These brokers replace a dead replica only with one on another node.
                 if model.kind != .rabbitmq, before.replica(at: node)?.isStopped == true { return false }
                 return since == 0 || since + SimulatedBrokers.notice <= changeBegan
