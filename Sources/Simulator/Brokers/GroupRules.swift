@@ -137,12 +137,12 @@ struct GroupRules {
     }
 
     private func quorum(_ group: ReplicaGroup) -> Int {
-        voting.votes(among: group.configuration.voters.count)
+        voting.votes(among: group.electors.count)
     }
 
     /// - Parameter orSeen: whether a member also counts that the agent's look has shown in sync.
     private func healthy(_ group: ReplicaGroup, orSeen: Bool = false) -> Int {
-        group.configuration.voters.count { id in
+        group.electors.count { id in
             orSeen && wasSeenInSync(id) == true || indices[id].map { up[$0] && group.isServing($0) } ?? false
         }
     }

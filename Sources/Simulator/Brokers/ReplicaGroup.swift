@@ -79,6 +79,12 @@ struct ReplicaGroup {
     var configuration = GroupConfiguration(index: 0, epoch: 0, voters: [])
     /// The members to which a foreign broker is changing the group; empty if it is not changing.
     var upcoming: [MemberID] = []
+    /// The members of a group like RabbitMQ's that get their vote once they have caught up.
+    var nonVoters: [MemberID] = []
+    /// The members that count for a majority.
+    var electors: [MemberID] {
+        nonVoters.isEmpty ? configuration.voters : configuration.voters.filter { !nonVoters.contains($0) }
+    }
     /// The members that this change adds, and whether Muster has asked for it.
     var joiners: [MemberID] = []
     var isMustersChange = false

@@ -33,7 +33,7 @@ extension SimulatedBrokers {
             let needsLeader = model.kind != .nats || change.next != .cancel
             guard let leader = self.node(leading: index),
                 !needsLeader
-                    || reach(node, leader) && reachesQuorum(of: groups[index].configuration.voters, from: leader, reach)
+                    || reach(node, leader) && reachesQuorum(of: groups[index].electors, from: leader, reach)
             else { throw Declined(.unreachable, "no leader is responding") }
             // A group that votes changes its leader by itself.
             let isOwnAffair = if case .lead = change.next { model.kind != .kafka } else { false }
@@ -98,7 +98,7 @@ extension SimulatedBrokers {
         if let first = nodes(of: list).first, mayTakeLead(first, of: index, reach) { lead(index, by: first, reach) }
     }
 
-    /// Adds and drops single members, which vote at once. Its adapter asks the target before it begins.
+    /// Adds and drops single members. Before 3.13, and so without `like`, a new one votes at once. Its adapter asks the target before it begins.
     private mutating func beginLikeRabbitMQ(
         _ change: RequestedChange, _ index: Int, leader: Int, at time: UInt64, _ reach: Reach
     ) throws(Declined) {
@@ -110,6 +110,7 @@ extension SimulatedBrokers {
             guard let joiner = names.firstIndex(of: name) else { return }
             try admit(joiner, to: index, isReached: reach(leader, joiner))
             next.voters.append(ids[joiner])
+            if model.votesAfterCopy { groups[index].nonVoters.append(ids[joiner]) }
             processes[joiner].leftovers.removeAll { $0 == index }
         case .drop(let name):
             guard name != names[leader] else { throw Declined(.configuration, "it leads") }
@@ -170,6 +171,11 @@ extension SimulatedBrokers {
             throw Declined(.configuration, "the stream is being moved, or has other servers")
         }
         try admit(joiner, to: index, isReached: hears(leader, joiner, at: time, reach))
+        // The rack that NATS tells is its `unique_tag`.
+        let taken = nodes(of: voters.filter { !leaving.contains($0) }).map { racks[$0] }
+        guard !model.tellsRacks || racks[joiner] == nil || !taken.contains(racks[joiner]) else {
+            throw Declined(.unreachable, "unique_tag allows one replica in each zone")
+        }
         var next = groups[index].configuration
         next.voters = voters.filter { !leaving.contains($0) } + [ids[joiner]]
         let isBack = nodes(of: leaving).contains { reach(leader, $0) && groups[index].isServing($0) }

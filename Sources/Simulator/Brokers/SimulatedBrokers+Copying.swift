@@ -164,7 +164,7 @@ extension SimulatedBrokers {
         processes[source].window.sent += Double(part)
         processes[copy.node].window.received += Double(part)
         if part > 0 { groups[copy.group].replicas[place].receive(part, at: copiedUntil) }
-        groups[copy.group].acknowledge(voters: nodes(of: groups[copy.group].configuration.voters))
+        groups[copy.group].acknowledge(voters: nodes(of: groups[copy.group].electors))
         guard held + part == size else { return false }
         groups[copy.group].replicas[place].isBlank = false
         groups[copy.group].replicas[place].receiving = nil

@@ -68,7 +68,8 @@ extension SimulatedBrokers {
         guard let own = group.replica(at: node), !own.isBlank, !own.isStopped, own.bytes >= group.committed,
             processes[node].drainedSince == nil || areDrainsCordons, model.voting != .none || isRegistered(node, reach)
         else { return false }
-        let voters = nodes(of: group.configuration.voters)
+        guard !group.nonVoters.contains(ids[node]) else { return false }
+        let voters = nodes(of: group.electors)
         let granted = voters.count { voter in
             guard reach(node, voter) else { return false }
             guard let replica = group.replica(at: voter) else { return true }

@@ -23,8 +23,9 @@ extension SimulatedBrokers {
         let group = groups[index]
         let voters = nodes(of: group.configuration.voters).sorted { [names] in names[$0] < names[$1] }
         let leader = self.node(leading: index).flatMap { leader -> Int? in
-            let heard = voters.count { hears(leader, $0, at: time, reach) }
-            let isLeading = time >= group.electedAt && heard >= model.voting.votes(among: voters.count)
+            let electors = group.nonVoters.isEmpty ? voters : nodes(of: group.electors)
+            let heard = electors.count { hears(leader, $0, at: time, reach) }
+            let isLeading = time >= group.electedAt && heard >= model.voting.votes(among: electors.count)
             return isLeading && hears(node ?? leader, leader, at: time, reach) ? leader : nil
         }
         let failed = voters.filter { voter in
@@ -45,14 +46,16 @@ extension SimulatedBrokers {
                 failed.contains(voter)
                 ? model.kind == .kafka && voter != node : lag == nil && processes[voter].faults.contains(.replicaStalls)
             let isHeldUp = lag == 0 && voter != leader && leader.map { processes[$0].isSwamped } ?? false
+            let awaitsVote = lag == 0 && group.nonVoters.contains(ids[voter])
             return Look.Member(
-                name: names[voter], lag: !isHeard ? nil : seemsBehind || isHeldUp ? 1 : lag,
+                name: names[voter], lag: !isHeard ? nil : seemsBehind || isHeldUp || awaitsVote ? 1 : lag,
                 disk: failed.contains(voter) ? nil : replica?.disk.map { UInt8($0) })
         }
         var account = Look.Group(
             group.partition, wants: group.replicationFactor, leader: leader.map { names[$0] }, members: members)
         (account.bytes, account.voting, account.written) = (group.size, model.voting, group.written)
         (account.needs, account.requires) = (group.needs, tags(requiredBy: group))
+        if model.votesAfterCopy { account.nonVoters = nodes(of: group.nonVoters).map { names[$0] }.sorted() }
         if group.needs != group.minimum { account.copyStopsWrites = true }
         account.failed = failed.filter { $0 == node }.map { names[$0] }
         if model.volatileTopics.contains(group.partition.topic) { account.isVolatile = true }
@@ -122,6 +125,7 @@ extension SimulatedBrokers {
         heading.batch = model.kind == .kafka ? 1_000 : model.cancels ? 16 : 1
         heading.cancels = model.cancels && model.kind != .rabbitmq
         (heading.relays, heading.throttles, heading.showsAll) = (model.relays, model.throttles, model.showsAll)
+        if !model.movesSafely { heading.unsafeMoves = "this version can lose messages in a move; upgrade it" }
         if !model.hiddenTopics.isEmpty { heading.hidden = groups.count { $0.isHidden && $0.replica(at: node) != nil } }
         let asked = focus?.compactMap(group(of:))
         let shown = (asked ?? order).filter { index in

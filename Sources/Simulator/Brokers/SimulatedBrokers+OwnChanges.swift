@@ -61,9 +61,15 @@ extension SimulatedBrokers {
         let isCopied = nodes(of: group.joiners.filter(group.upcoming.contains)).allSatisfy {
             reach(leader, $0) && group.isCaughtUp($0)
         }
-        guard model.kind == .nats, !isCopied else { return !isCopied }
-        let leavers = nodes(of: group.configuration.voters.filter { !group.upcoming.contains($0) })
-        return model.keepsDeadMembers && leavers.contains { !reach(leader, $0) }
+        return !isCopied && (model.kind != .nats || model.keepsDeadMembers)
+    }
+
+    /// Gives each new member of a group like RabbitMQ's its vote once it has caught up. That is a change of the group.
+    private mutating func promote(in index: Int, leader: Int, _ reach: Reach) {
+        let group = groups[index]
+        guard !group.nonVoters.isEmpty, reachesQuorum(of: group.electors, from: leader, reach) else { return }
+        let ready = nodes(of: group.nonVoters).filter { reach(leader, $0) && group.isServing($0) }.map { ids[$0] }
+        if !ready.isEmpty { groups[index].nonVoters.removeAll(where: ready.contains) }
     }
 
     /// NATS's `CANCEL_MOVE`, with the `PEER.REMOVE` that a stream without a leader needs too. The meta group answers
@@ -167,6 +173,7 @@ extension SimulatedBrokers {
     mutating func finishChanges(of node: Int, in visited: [Int], at time: UInt64, _ reach: Reach) {
         for index in visited where self.node(leading: index) == node && reach(node, node) {
             finishChange(of: index, reach)
+            promote(in: index, leader: node, reach)
             returnLead(index, at: time, reach)
         }
     }

@@ -46,7 +46,7 @@ extension SimulatedBrokers {
                 if isFed, replica.bytes == groups[index].size { groups[index].replicas[place].bytes += 1 }
             }
             groups[index].size += 1
-            groups[index].acknowledge(voters: nodes(of: groups[index].configuration.voters))
+            groups[index].acknowledge(voters: nodes(of: groups[index].electors))
             areCopiesStale = true
         }
     }

@@ -366,6 +366,7 @@ struct SimulatedBrokers {
     ) {
         let before = groups[index]
         groups[index].configuration = next
+        groups[index].nonVoters.removeAll { !next.voters.contains($0) }
         noteDropped(from: before, index, reach)
         moveLoneConsumers(from: before, index, leader: node, reach)
         reconfigurations?.append(
@@ -383,7 +384,7 @@ struct SimulatedBrokers {
             groups[index].replicas[place].bytes = groups[index].size
             groups[index].replicas[place].wasWhole = true
         }
-        groups[index].acknowledge(voters: nodes(of: next.voters))
+        groups[index].acknowledge(voters: nodes(of: groups[index].electors))
         // A demoted voter becomes a learner, too, but that is the end of a change, not the beginning.
         let former = before.configuration.learners + before.configuration.voters
         if before.exists, next.learners.contains(where: { !former.contains($0) }) {
@@ -496,8 +497,8 @@ struct SimulatedBrokers {
         groups.allSatisfy { group in
             // Partitions are not created before all expected members were seen.
             guard group.exists else { return !group.isWanted }
-            let others = nodes(of: group.configuration.voters).filter { $0 != node }
-            let count = group.configuration.voters.count
+            let others = nodes(of: group.electors).filter { $0 != node }
+            let count = group.electors.count
             return others.count == count
                 || others.count >= model.voting.votes(among: count)
                     && others.contains { group.replica(at: $0)?.bytes ?? 0 >= group.committed }

@@ -89,7 +89,8 @@ extension Engine {
         case 0 where others.count { $0.lag == 0 } < min(ordered.reduce(seen.wants, min), hosts.count { $0.isUp }):
             return "it drops \(name), which is in sync, before another member has replaced it"
         default:
-            let isLeftShort = others.count { $0.lag != nil } < seen.voting.votes(among: others.count)
+            let electors = others.filter { seen.nonVoters?.contains($0.name) != true }
+            let isLeftShort = electors.count { $0.lag != nil } < seen.voting.votes(among: electors.count)
             return isLeftShort ? "the leader has no quorum without \(name)" : nil
         }
     }

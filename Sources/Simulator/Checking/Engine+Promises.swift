@@ -152,7 +152,7 @@ extension Engine {
     /// How many groups have fewer replicas in sync than their writes need.
     var unwritableGroups: UInt64 {
         let count = brokers.groups.count { group in
-            let voters = brokers.nodes(of: group.configuration.voters)
+            let voters = brokers.nodes(of: group.electors)
             let needed = max(group.needs ?? 0, scenario.brokers.voting.votes(among: voters.count))
             return group.exists && voters.count { hosts[$0].isBrokerUp && group.isServing($0) } < needed
         }

@@ -103,7 +103,7 @@ extension Engine {
         if let leader = truth.leader {
             truth.isClear =
                 truth.serving.contains(leader)
-                && truth.serving.count >= scenario.brokers.voting.votes(among: voters.count)
+                && truth.serving.count >= scenario.brokers.voting.votes(among: group.electors.count)
         } else {
             // Other brokers report the last leader until they have a new one.
             truth.isClear = scenario.brokers.areForeign

@@ -147,15 +147,10 @@ extension SimulatedBrokers {
         guard let leader = node(leading: index), reach(leader, leader) else { return (false, 0) }
         let voters = nodes(of: groups[index].configuration.voters)
         let inSync = voters.count { reach(leader, $0) && groups[index].isServing($0) }
-        // Since 3.13, RabbitMQ gives a new member its vote only once it has caught up.
-        let copying = voters.count { voter in
-            model.likeness == .rabbitmq && groups[index].replica(at: voter)?.wasWhole != true
-                && !groups[index].isCaughtUp(voter)
-        }
-        let needed = max(groups[index].needs ?? 0, model.voting.votes(among: voters.count - copying))
+        let needed = max(groups[index].needs ?? 0, model.voting.votes(among: groups[index].electors.count))
         let joiners = model.voting == .atOnce ? nodes(of: groups[index].joiners) : []
         let acknowledging =
-            inSync
+            inSync - nodes(of: groups[index].nonVoters).count { reach(leader, $0) && groups[index].isServing($0) }
             + joiners.count { joiner in
                 voters.contains(joiner) && reach(leader, joiner) && !groups[index].isServing(joiner)
                     && answersWhileCopying(joiner, of: index, from: leader)

@@ -189,6 +189,8 @@ public struct Scenario: Sendable {
         var likeness: Kind?
         /// Whether the adapters can stop a change that the broker is making, where the broker can.
         var cancels = true
+        /// False: the adapters report a version that cannot move replicas safely.
+        var movesSafely: Bool = true
         /// Whether the adapters can make their brokers slow copies down; nil: the brokers cannot.
         var throttles: Bool?
         /// A node's followers fall behind while it sends copies faster than this, in bytes per second; nil: never.
@@ -272,6 +274,8 @@ public struct Scenario: Sendable {
 
         /// The broker that foreign ones behave like.
         var kind: Kind { likeness ?? (voting == .none ? .kafka : .rabbitmq) }
+        /// Whether a new member votes only once it has caught up.
+        var votesAfterCopy: Bool { likeness == .rabbitmq }
         /// How long a foreign broker takes to notice that it does not reach another one, in nanoseconds.
         var notice: UInt64 { election ?? 2_000_000_000 }
 

@@ -7,7 +7,7 @@ extension ScenarioParser {
         "tag",
         "throttles", "spare", "journal", "consumers", "shows_all", "relays", "spread", "in_memory", "declared",
         "account", "tell_runs", "reserves", "needs_quorum", "caps_needs", "campaigns", "queueing", "snapshots",
-        "tell_progress", "idle", "head_of_line", "keeps_dead", "disks", "cordons", "lone_consumers",
+        "tell_progress", "idle", "head_of_line", "keeps_dead", "disks", "cordons", "lone_consumers", "moves_safely",
     ]
 
     /// Reads `like`, which also sets the times of that broker and of its adapter.
@@ -42,6 +42,7 @@ extension ScenarioParser {
             }
         }
         scenario.brokers.cancels = try reader.flag("cancels") ?? true
+        scenario.brokers.movesSafely = try reader.flag("moves_safely") ?? true
         let throttles = try reader.flag("throttles") ?? true
         if scenario.brokers.likeness == .kafka { scenario.brokers.throttles = throttles }
         scenario.brokers.spare = try reader.value("spare", "a rate, for example 20MB/s", Quantity.rate)

@@ -52,7 +52,7 @@ extension Engine {
     /// Whether a partition has a member that votes while it is still copying, for a reason that allows this. The broker
     /// has no safer way, so the move is an operator's choice, or a repair's trade of one failure for another.
     func isRiskAccepted(for index: Int) -> Bool {
-        guard brokers.model.voting == .atOnce, brokers.model.likeness != .rabbitmq else { return false }
+        guard brokers.model.voting == .atOnce, !brokers.model.votesAfterCopy else { return false }
         let group: ReplicaGroup = brokers.groups[index]
         return (promises.progressWatch.copies[index] ?? []).contains { copy in
             guard receivers(of: group).contains(copy.receiver) else { return false }
