@@ -24,6 +24,20 @@ struct GroupStandingTests {
         #expect(group([0, 0, 0], votes: false, needs: 2).without(["r1", "r2"]).spareReplicas == -1)
     }
 
+    @Test func aMemberWithoutAVoteCountsForNoMajority() {
+        var repaired = Look.Group(
+            PartitionID(topic: "orders", index: 0), wants: 3, leader: "r0",
+            members: [0, 0, nil, 7].enumerated().map { Look.Member(name: "r\($0)", lag: $1) })
+        #expect(!repaired.standing(isTold: true).takesWrites)
+        repaired.nonVoters = ["r3"]
+        let standing = repaired.standing(isTold: true)
+        #expect(standing.takesWrites && standing.reached == 2 && standing.adding("r4").canDecide)
+        #expect(standing.harm(ofStopping: "r1", isDown: false) == .endangers)
+        #expect(standing.harm(ofStopping: "r3", isDown: false) == .endangers)
+        repaired.members[2].lag = 0
+        #expect(repaired.standing(isTold: true).harm(ofStopping: "r3", isDown: false) == .none)
+    }
+
     @Test func aGroupAtItsMinimumIsAtRisk() {
         #expect(!group([0, 0, nil], votes: false).isAtRisk)
         #expect(group([0, 0, nil], votes: false, needs: 2).isAtRisk)

@@ -64,6 +64,7 @@ import Testing
             inVersion: ProtocolVersion.acceptance, of: .fixture(1))
         let names = (0..<9).map { "consumer \($0)" + String(repeating: "x", count: 120) }
         report.soleCopies = SoleCopies(holders: [.fixture(4)], names: names)
+        report.nonVoters = hasPosition ? [.fixture(4)] : []
         if hasPosition { report.position = ReplicaReport.Position(value: 300, isStill: true) }
         var page = ReplicaPage()
         page.append(report)
@@ -73,6 +74,7 @@ import Testing
         #expect(read == [report] && bytes.count <= page.size)
         #expect(report.soleCopies?.descriptions(in: LedgerBench.orders) == names.prefix(2) + ["7 more in orders/0"])
         #expect(report.readable(inVersion: ProtocolVersion.disks, of: .fixture(1)).soleCopies == nil)
+        #expect(report.readable(inVersion: ProtocolVersion.disks, of: .fixture(1)).nonVoters == nil)
     }
 
     @Test func anAcceptanceIsStored() {

@@ -60,7 +60,7 @@ def run(name: str, program: Path, directory: Path, is_short: bool, story: Story)
         if not broker.moves_safely:
             raise Failure(f"Muster moves nothing with this version of {broker.title}; `make demo BROKER={name}` gets a newer one")
         for caveat in agents.caveats(first[0]):
-            tell(caveat)
+            raise Failure(caveat)
         traffic.begin(broker.queues)
         tell(f"{len(broker.queues)} {broker.kind} declared; an application publishes to each and waits for every confirm")
         observer = Observer(broker, first[0], tell)

@@ -65,7 +65,7 @@ class Agents:
 
     def caveats(self, name: str) -> list[str]:
         """What that check has against the version of a node's broker."""
-        return [line for line in self.check(name).stderr.splitlines() if "guarantees do not hold" in line]
+        return [line for line in self.check(name).stderr.splitlines() if "Muster moves nothing" in line]
 
     def wait(self, name: str) -> None:
         """Waits until an agent answers operators, which it does soon after its start."""

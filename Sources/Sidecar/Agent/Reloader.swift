@@ -122,13 +122,14 @@ actor Reloader {
         guard let read else { throw APIRouter.notReloadable }
         let (former, formerKeys) = (configuration, node.keys)
         var (applied, postponed): ([String], [String])
-        let next: AgentConfiguration
+        var next: AgentConfiguration
         let keyring: Keyring?
         do {
             let wanted = try read()
             let reload = try former.settings.reloaded(with: wanted.settings)
             (applied, postponed) = (reload.applied, reload.postponed)
             next = try AgentConfiguration(reload.settings, adapters: former.adapters)
+            if former.listener?.isThrowaway == true { next.openForDevelopment() }
             if let listener = next.listener, let before = former.listener {
                 applied += try listener.renewals(since: before).filter { !reload.applied.contains($0) }
             }

@@ -35,7 +35,7 @@ import Testing
             (group(#""key":["a"],"members":{"r1":0}"#), "groups[0].wants: expected a number from 1 to 64"),
             (
                 group(#""key":["a"],"members":{"r1":0},"want":3"#),
-                "groups[0]: unknown key \"want\"; expected only becomes, bytes, copyStopsWrites, disks, failed, key, leader, leftover, limits, "
+                "groups[0]: unknown key \"want\"; expected only becomes, bytes, copyStopsWrites, disks, failed, key, leader, learners, leftover, limits, "
                     + "members, needs, order, partition, position, prefers, requires, reserves, stored, traffic, volatile, votes, wants, written"
             ),
         ]
@@ -58,7 +58,8 @@ import Testing
         #expect(failed.failure == "no controller")
         let rest = #""key":["a"],"members":{"r1":0},"wants":1"#
         #expect(problem(#"{"node":"r1","groups":[],"batch":0}"#) == "batch: expected a number from 1 to 1000")
-        #expect(problem(group(rest + #","votes":"all""#)) == "groups[0].votes: expected one of at-once, none")
+        #expect(
+            problem(group(rest + #","votes":"all""#)) == "groups[0].votes: expected one of at-once, after-copy, none")
         #expect(
             problem(group(rest + #","becomes":["r1","r1"]"#))
                 == "groups[0].becomes: expected 1 to 64 members, each once")

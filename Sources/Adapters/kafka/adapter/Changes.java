@@ -117,6 +117,7 @@ final class Changes {
             if (change.elects) led.add(change.partition);
         }
         refusals.putAll(alter(admin, cancelled));
+        restored.keySet().retainAll(cancelled.keySet());
         restored.keySet().removeAll(refusals.keySet());
         refusals.putAll(alter(admin, restored));
         if (throttle != null && !lists.isEmpty()) throttle.set(admin, connection.own(brokers).id());
@@ -151,12 +152,15 @@ final class Changes {
     private Map<TopicPartition, String> alter(Admin admin, Map<TopicPartition, Optional<NewPartitionReassignment>> lists) throws Exception {
         Map<TopicPartition, String> refusals = new HashMap<>();
         if (lists.isEmpty()) return refusals;
-        for (Map.Entry<TopicPartition, KafkaFuture<Void>> result : admin.alterPartitionReassignments(lists).values().entrySet()) {
+        for (Map.Entry<TopicPartition, KafkaFuture<Void>> result : admin.alterPartitionReassignments(new HashMap<>(lists)).values().entrySet()) {
             try {
                 result.getValue().get();
             } catch (ExecutionException problem) {
                 Throwable cause = problem.getCause();
-                if (cause instanceof NoReassignmentInProgressException) continue;
+                if (cause instanceof NoReassignmentInProgressException) {
+                    lists.remove(result.getKey());
+                    continue;
+                }
                 if (cause instanceof RetriableException && !(cause instanceof UnknownTopicOrPartitionException)) throw problem;
                 String reason = connection.explain(cause);
                 // Kafka refuses every list with such a broker, also one that only keeps its replica.

@@ -29,7 +29,9 @@ struct ChangeCheck {
         var next = try next()
         if next.isDone(in: group), !isRedirect(next) { return nil }
         // A coordinator of 0.8.0 does not know that.
-        if let text = heading.unsafeMoves { throw Objection(.brokerVersion, text, isPassing: true) }
+        if let text = heading.unsafeMoves, !isCancellation(next) {
+            throw Objection(.brokerVersion, text, isPassing: true)
+        }
         guard let goal = step.goal else {
             throw Objection(.goalUnknown, "the planned replicas are not known yet")
         }

@@ -233,7 +233,7 @@ extension Coordinator {
         }
         // Any running broker can cancel the reassignment of a group that has no leader.
         if leader.map({ situation.diagnoses[node: $0].isBrokerDown }) ?? true, !partition.upcomingVoters.isEmpty {
-            leader = group.voters.first { situation.diagnoses[node: $0].standing.isSpeaking } ?? leader
+            leader = group.voters.first { situation.diagnoses[node: $0].standing.state == .serving } ?? leader
         }
         if let present, present.action == action, present.expectedIndex == group.index,
             present.expectedVoters == group.voters, present.leader == leader,

@@ -183,7 +183,10 @@ struct CopyRules {
     private func costsTheQuorum(_ joiner: MemberID) -> Bool {
         guard partition.isWeakenedByCopies, partition.upcomingVoters.contains(joiner) else { return false }
         let down: [MemberID] = partition.group.voters.filter { node($0).isBrokerDown }
-        let hasStopped: Bool = !down.isEmpty && !(partition.isLed && partition.hasQuorum)
+        // A repair has begun without the member that it replaces.
+        guard !down.allSatisfy({ node($0).isGivenUp && !target.contains($0) }) else { return false }
+        let count: Int = partition.group.voters.count
+        let hasStopped: Bool = !partition.isLed || count - down.count < count.majority
         return hasStopped && settled.count { !down.contains($0) } >= settled.count.majority
     }
 

@@ -37,7 +37,8 @@ extension GroupStanding {
     )
         -> StopHarm
     {
-        guard hasVote(node) else { return .none }
+        // A member without a vote may get one before it stops.
+        guard hasVote(node) else { return isDown || inSync >= (votes + 1).majority ? .none : .endangers }
         // A group that is being repaired has fewer voters than it should have.
         let size = max(DiagnosisMutant.overlooksAbsentVoters.isActive ? 0 : votes, replicationFactor)
         let stopping = 1 + others.count { $0 != node && self[$0] != nil && hasVote($0) }

@@ -172,9 +172,8 @@ extension ClusterNode {
         var facts = takeFacts(from: rules, at: now)
         facts.disks = disks
         (facts.unmoved, facts.throttles) = (polledBroker.unmoved?.text, look.heading.throttles)
-        if everybodyReads(version: ProtocolVersion.acceptance) {
-            (facts.onlyCopies, facts.unsafeMoves) = (polledBroker.unmoved?.onlyCopies, look.heading.unsafeMoves)
-        }
+        facts.unsafeMoves = look.heading.unsafeMoves
+        if everybodyReads(version: ProtocolVersion.acceptance) { facts.onlyCopies = polledBroker.unmoved?.onlyCopies }
         var complaints = polledBroker.complaints
         if !complaints.isEmpty {
             complaints = complaints.compactMap { [version = reportVersion] in $0.readable(inVersion: version) }

@@ -41,7 +41,7 @@ enum ProtocolVersion {
     static let disks = 10
 
     /// The first protocol version in which members read which losses an operator has accepted, the disk of each replica,
-    /// the members that do not vote yet, and that a broker cannot move replicas safely.
+    /// and the members that do not vote yet.
     static let acceptance: Int = 11
 
     /// The first protocol version in which members read that a node cannot save its state, and voters save for it.
