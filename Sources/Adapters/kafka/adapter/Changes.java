@@ -148,7 +148,7 @@ final class Changes {
         return refusals;
     }
 
-    /** Sends new lists of replicas; an empty value cancels a reassignment. Returns why Kafka has refused some. */
+    /** Sends new lists of replicas; an empty value cancels a reassignment. Forgets late cancels, and returns the refusals. */
     private Map<TopicPartition, String> alter(Admin admin, Map<TopicPartition, Optional<NewPartitionReassignment>> lists) throws Exception {
         Map<TopicPartition, String> refusals = new HashMap<>();
         if (lists.isEmpty()) return refusals;
