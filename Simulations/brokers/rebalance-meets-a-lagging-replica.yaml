@@ -1,4 +1,4 @@
-# A RabbitMQ rebalance takes a replica from a follower that is catching up on a large backlog.
+# A rebalance takes a replica from a follower that is catching up on a large backlog.
 #
 # Why this exists: a new member votes at once, so a follower that is behind is usually removed first. For mere balance, that gives
 # up a working replica.
@@ -18,7 +18,7 @@ topics: |
   logs/2 1MB n3 n4 n5
   logs/3 1MB n4 n5 n1
   logs/4 1MB n5 n1 n2
-brokers: {like: rabbitmq, bandwidth: 10MB/s, snapshots: true, queueing: 20s, tell_progress: false}
+brokers: {foreign: true, bandwidth: 10MB/s, snapshots: true, queueing: 20s, tell_progress: false}
 links: {default: {latency: {uniform: {min: 1ms, max: 10ms}}}}
 timeline:
 - {at: 46s, direct: {drain: n5}}

@@ -19,7 +19,7 @@ voters: [n1, n2, n3]
 topics:
 - {name: orders, partitions: 1, replicas: 3, size: 10MB}
 - {name: logs, partitions: 5, replicas: 3, size: 10MB}
-brokers: {like: rabbitmq, cancels: true, disk: 100GB, quorum: [n1, n2, n3]}
+brokers: {foreign: true, cancels: true, disk: 100GB, quorum: [n1, n2, n3]}
 links: {default: {latency: {uniform: {min: 1ms, max: 10ms}}}}
 timeline:
 - {at: 9741ms, for: 36343ms, broker-fault: {nodes: n1, how: hung}}
