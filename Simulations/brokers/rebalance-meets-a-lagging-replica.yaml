@@ -18,7 +18,7 @@ topics: |
   logs/2 1MB n3 n4 n5
   logs/3 1MB n4 n5 n1
   logs/4 1MB n5 n1 n2
-brokers: {foreign: true, bandwidth: 10MB/s, snapshots: true, queueing: 20s, tell_progress: false}
+brokers: {like: rabbitmq, bandwidth: 10MB/s, snapshots: true, queueing: 20s, tell_progress: false}
 links: {default: {latency: {uniform: {min: 1ms, max: 10ms}}}}
 timeline:
 - {at: 46s, direct: {drain: n5}}

@@ -101,9 +101,10 @@ extension Engine {
         truth.starts = voters.reduce(0) { $0 + brokers.processes[$1].starts }
         guard group.exists, !group.isHidden, group.electedAt <= now else { return truth }
         if let leader = truth.leader {
+            let electors = brokers.nodes(of: group.electors)
             truth.isClear =
                 truth.serving.contains(leader)
-                && truth.serving.count >= scenario.brokers.voting.votes(among: group.electors.count)
+                && truth.serving.count(where: electors.contains) >= scenario.brokers.voting.votes(among: electors.count)
         } else {
             // Other brokers report the last leader until they have a new one.
             truth.isClear = scenario.brokers.areForeign

@@ -61,7 +61,9 @@ extension Coordinator {
             let possible = returns.filter { !moving.contains($0.partition) && active[$0.partition] == nil }
             plan.moves += possible
             // After a brief maintenance the node still leads, although the broker has been asked for other leaders.
-            let isSettled = own.allSatisfy { $0.age(at: situation.now) >= configuration.stabilize }
+            let isAsked = leaderSteps.contains { situation.roster.name(of: $0.leader) == name }
+            let isSettled = !isAsked && lateLeadersUntil <= situation.now
+            if !isSettled { reviews.request(by: max(lateLeadersUntil, situation.now + configuration.stabilize)) }
             if returns.isEmpty, isSettled, !(formerlyLed + won).contains(where: { active[$0.id] != nil }) {
                 for record in own { end(record, .done, "\(name) has its leaders back") }
             } else {

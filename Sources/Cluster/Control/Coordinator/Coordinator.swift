@@ -26,6 +26,8 @@ struct Coordinator: Codable {
     var target = PlacementTarget()
     /// Steps that only change the leader, for groups that no move is changing.
     private(set) var leaderSteps: [ReplicaStep] = []
+    /// Until when reports may still show the effect of such a step that has been withdrawn.
+    var lateLeadersUntil: Instant = Instant(nanoseconds: 0)
 
     // MARK: Planning
 

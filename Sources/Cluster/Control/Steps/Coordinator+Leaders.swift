@@ -3,6 +3,9 @@ import SWIM
 
 /// Leaders are replaced at once, without a plan. How many each node leads is balanced later.
 extension Coordinator {
+    /// How long it can take until a poll shows a leader that the broker was asked for.
+    private static let longestTransfer: Nanoseconds = .seconds(15)
+
     /// Gives another leader to every partition that needs one, unless it is on its way to a goal anyway.
     ///
     /// - Parameter areMovesAhead: whether a plan is being carried out.
@@ -29,6 +32,12 @@ extension Coordinator {
             let change = GroupChange(target: partition.group.voters, leader: heir)
             steps.append(step(.transferLeader(to: heir), keeping: former, of: partition, to: change))
         }
+        let isWithdrawn = leaderSteps.contains { step in
+            steps.element(step.partition, sortedBy: \.partition) == nil && active[step.partition] == nil
+                && situation.diagnosis(of: step.partition, in: table)?.group.leader == step.leader
+                && step.action != .transferLeader(to: step.leader)
+        }
+        if isWithdrawn { lateLeadersUntil = situation.now + Self.longestTransfer }
         setLeaderSteps(steps)
     }
 

@@ -43,6 +43,7 @@ extension Coordinator {
         {
             return end(&goal, as: .cancelled)
         }
+        goal.keepVotersAdded(to: partition, since: former)
         var transfer = progress(of: goal, since: former, partition, row)
         judgeCopies(of: &goal, &transfer, partition)
         if let ending = goal.ending, isBack(goal, partition) { return end(&goal, as: ending.outcome) }
@@ -297,6 +298,14 @@ extension Coordinator {
 }
 
 extension PlacementTarget.Goal {
+    /// Lets the voters stay that an operator has added during the move. Only a proposal removes them.
+    fileprivate mutating func keepVotersAdded(to partition: Diagnosis, since transfer: Transfer) {
+        let isSwapping = !partition.upcomingVoters.isEmpty && !partition.reportedLeavers.isEmpty
+        guard partition.voting == .atOnce, !isSwapping, !isGoingBack else { return }
+        let own = change.target + receivers + transfer.dropped
+        change.target += transfer.newVoters(in: partition.group).filter { !own.contains($0) && $0 != transfer.added }
+    }
+
     /// Whether the group is on its way back to what it had.
     fileprivate var isGoingBack: Bool { ending != nil || isRollback }
 }

@@ -161,7 +161,9 @@ struct CopyRules {
         if balanced.contains(id) { return .balanced }
         // A member that was lost has to be in sync before its replacement is. It is ahead of a copy that has not begun.
         let isAhead: Bool = copies.isEmpty && partition.isAdvancing(id) && !CopyMutant.replacesTheReturned.isActive
-        return partition.isInSync(id) || isAhead ? nil : .lost
+        // A leader that serves no follower would not serve its replacement either.
+        let isStarved: Bool = partition.progress(of: id)?.state == .starved
+        return partition.isInSync(id) || isAhead || isStarved ? nil : .lost
     }
 
     /// Why a node cannot complete a copy, or must not keep it.

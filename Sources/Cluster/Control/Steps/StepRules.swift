@@ -185,16 +185,21 @@ struct StepRules {
     /// The next new member, if its broker is gone. Its copy is dropped unless it is back in a moment.
     private var awaitedJoiner: MemberID? { away.isEmpty ? nil : nextToJoin.flatMap { away.contains($0) ? $0 : nil } }
 
-    /// Where a new member votes before it has any data, a leaving member that is not in sync goes first if the group
-    /// would otherwise take no writes until the copy is complete. So does a copy that is given up.
+    /// A leaving member that is not in sync goes before the copy if the group would otherwise take no writes until that is
+    /// complete. So does a copy that is given up.
+    ///
+    /// a and b are in sync, and d replaces the dead c. If d votes at once, the group needs three of four and has two, so c
+    /// goes first. If d votes only after its copy, c stays, and counts again if it returns.
     private var earlyRemoval: Next? {
         let behind = leaving.filter { !partition.isInSync($0) }
         guard !partition.hasLearners, let late = behind.first(where: isDropped) ?? behind.first else { return nil }
         let isNeeded = !canDecide(group.voters + joining.prefix(1)) && !StepMutant.keepsLaggards.isActive
-        guard isNeeded || isTakenBack || isDropped(late) else { return nil }
-        if balanced.contains(late), partition.isCatchingUp(late), !CopyMutant.rebalancesLaggards.isActive {
-            return .wait(.catchingUp)
-        }
+        let isDue = isNeeded || isTakenBack || isDropped(late)
+        // For mere balance, no replica is replaced while it catches up.
+        let isWorking = balanced.contains(late) && partition.isCatchingUp(late)
+        let wouldAdd = partition.nonVoters?.isEmpty == true && !joining.isEmpty
+        if isWorking, isDue || wouldAdd, !CopyMutant.rebalancesLaggards.isActive { return .wait(.catchingUp) }
+        guard isDue else { return nil }
         let next = late == group.leader ? .wait(.removing) : demotion(of: late)
         return isNeeded || next != .wait(.removing) ? next : nil
     }

@@ -51,6 +51,8 @@ struct Transfer: Codable {
     struct Seen: Codable {
         /// The voters of the group. A change of the leader is no progress, because leaders may change for ever.
         var voters: [MemberID] = []
+        /// The number of that configuration.
+        var index: UInt64 = 0
         /// The learners of the group.
         var learners: [MemberID] = []
         /// The most members so far that held everything.
@@ -71,6 +73,14 @@ struct Transfer: Codable {
         lastBytes = bytes
     }
 
+    /// The voters that have joined a group since it was last seen, if none has left it meanwhile.
+    func newVoters(in group: GroupConfiguration) -> [MemberID] {
+        guard group.index > seen.index, !seen.voters.isEmpty, seen.voters.allSatisfy(group.voters.contains) else {
+            return []
+        }
+        return group.voters.filter { !seen.voters.contains($0) }
+    }
+
     /// Compares with what there is now. Only values that were not reached before are progress: a replica that comes and
     /// goes leads nowhere.
     mutating func notice(_ now: Seen, at time: Instant) {
@@ -89,7 +99,7 @@ struct Transfer: Codable {
 extension Transfer.Seen {
     init(_ partition: Diagnosis, _ row: ReplicaTable.Row) {
         let group = partition.group
-        voters = group.voters
+        (voters, index) = (group.voters, group.index)
         learners = group.learners
         holders = row.holders.count
         caughtUp = (group.voters + group.learners).count(where: partition.isInSync)

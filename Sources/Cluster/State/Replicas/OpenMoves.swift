@@ -16,8 +16,17 @@ struct OpenMoves: Codable {
         var until: Instant?
         /// Whether the local replica is one that the move removes. Not saved.
         var removesLocal: Bool = false
+        /// The voters that the move still has to remove; nil after a restart. Not saved.
+        var leavers: [MemberID]?
         /// Whether the last report has one of the joiners. Not saved.
         var hasJoined: Bool = false
+
+        /// A voter that is neither in the goal nor still to be removed has been added by an operator, and stays.
+        fileprivate mutating func note(_ voters: [MemberID]) {
+            guard let leavers = leavers?.filter(voters.contains) else { return }
+            goal += voters.filter { !goal.contains($0) && !leavers.contains($0) }
+            self.leavers = leavers
+        }
 
         /// A member that joins later than this has been added by an operator.
         func isExpired(at now: Instant) -> Bool { !hasJoined && until.map { $0 <= now } == true }
@@ -34,7 +43,7 @@ struct OpenMoves: Codable {
         _ steps: [ReplicaStep], own report: (PartitionID) -> ReplicaReport?,
         isWanted: (PartitionID) -> Bool = { _ in false }, patience: Nanoseconds, at now: Instant
     ) -> Bool {
-        let count = entries.count
+        let goals = entries.map(\.goal)
         for index in entries.indices {
             let isWaiting = isWanted(entries[index].partition) && !StateMutant.forgetsWaitingMoves.isActive
             entries[index].until = isWaiting ? nil : entries[index].until ?? now + patience
@@ -43,12 +52,15 @@ struct OpenMoves: Codable {
             var entry = former
             let voters = report(entry.partition)?.group.voters ?? []
             entry.hasJoined = !former.isExpired(at: now) && voters.contains(where: entry.joiners.contains)
-            if entry.hasJoined { return voters.count <= entry.goal.count ? nil : entry }
+            if entry.hasJoined {
+                entry.note(voters)
+                return voters.count <= entry.goal.count ? nil : entry
+            }
             // A broker does not report the replica that it has given up.
             let hasLeft = former.hasJoined && former.removesLocal && !StateMutant.remembersEndedMoves.isActive
             return hasLeft || entry.isExpired(at: now) || StateMutant.forgetsLateJoiners.isActive ? nil : entry
         }
-        var hasChanged = entries.count != count
+        var hasChanged = entries.map(\.goal) != goals
         for step in steps where !StateMutant.leavesHalfMoves.isActive {
             guard let goal = step.goal?.voters, step.expectedVoters.count >= goal.count,
                 let joiner = step.extraVoter(voting: report(step.partition)?.voting)
@@ -59,7 +71,8 @@ struct OpenMoves: Codable {
             let joined = isOpen ? entries.remove(at: place).joiners.filter(step.expectedVoters.contains) : []
             let entry = Entry(
                 partition: step.partition, joiners: joined + [joiner], goal: goal, until: now + patience,
-                removesLocal: !goal.contains(step.leader), hasJoined: !joined.isEmpty)
+                removesLocal: !goal.contains(step.leader), leavers: step.expectedVoters.filter { !goal.contains($0) },
+                hasJoined: !joined.isEmpty)
             entries.insert(entry, at: place)
             hasChanged = true
         }
