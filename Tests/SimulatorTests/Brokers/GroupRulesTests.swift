@@ -147,6 +147,7 @@ import Testing
     @Test(arguments: [[0, 1], [0, 1, 2]]) func judgesOnlyTheReplacementOfALostVoter(available: [Int]) {
         var before = group([0, 1, 2, 3], index: 1)
         before.availableAtJoin = available.map { ids[$0] }
+        before.newcomers = [ids[3]]
         let after = group([0, 1, 3], learners: [2], index: 2)
         #expect(broken(before, after, down: [2]) == (available.contains(2) ? [] : [.replicasInDistinctRacks]))
         #expect(broken(before, after) == [.replicasInDistinctRacks], "n3 is removed although it is available")
