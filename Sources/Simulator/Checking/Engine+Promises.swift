@@ -199,6 +199,18 @@ extension Engine {
         adapters[node].leaderless = leaderless
     }
 
+    /// A stream really lacks a replica while it moves, because NATS has dropped the old one.
+    mutating func watchMovingStreams(in look: Look) {
+        guard scenario.brokers.likeness == .nats else { return }
+        let isShort = look.groups.contains { shown in
+            guard shown.members.count == shown.wants, shown.members.contains(where: { $0.lag != 0 }),
+                let index = brokers.group(of: shown.partition)
+            else { return false }
+            return !receivers(of: brokers.groups[index]).isEmpty
+        }
+        if isShort { promises.lackShownAt = now }
+    }
+
     // MARK: - "Can stop" is true
 
     /// Asks a node whether the others can stop, as if the question had come just before its look began.

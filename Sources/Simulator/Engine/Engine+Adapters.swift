@@ -188,6 +188,7 @@ extension Engine {
         adapters[node].isLookTaken = output.isLookTaken
         if looking.look != nil { adapters[node].polledStarts = looking.brokerStarts }
         adapters[node].unseen.removeAll { $0.at <= looking.beganAt }
+        if let look = looking.look, observer.wants(.falseAlarms) { watchMovingStreams(in: look) }
         if let look = looking.look, looking.focus == nil {
             watchStopAnswers(after: look, askedAt: looking.beganAt, at: node)
             if observer.wants(.falseAlarms) { watchLacks(in: look, at: node) }
