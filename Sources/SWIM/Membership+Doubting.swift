@@ -48,7 +48,7 @@ extension Membership {
         if contact.isLost {
             doubts.isCutOff = true
         } else if isUnconfirmed, !table.peers.isEmpty, configuration.suspicionConfirmations > 0,
-            configuration.features.contains([.suspicionAwareness, .antiEntropy]),
+            configuration.features.contains([.suspicionAwareness, .antiEntropy, .piggyback]),
             !MembershipMutant.trustsItsOwnAccusation.isActive
         {
             beginCatchingUp(since: clock)
