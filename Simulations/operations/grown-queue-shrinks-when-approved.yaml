@@ -13,7 +13,7 @@ topics:
   - {name: orders, partitions: 5, replicas: 3, size: 1MB}
 brokers: {like: rabbitmq, spread: true}
 timeline:
-  - {at: 15s, grow: orders}
+  - {at: 20s, grow: orders}
   - {at: 70s, approve: {after: 1s}}
 expect:
   measure:
