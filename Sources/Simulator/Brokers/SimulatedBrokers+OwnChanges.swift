@@ -149,7 +149,17 @@ extension SimulatedBrokers {
             else { continue }
             groups[index].orderedReplicas = []
             groups[index].grownBy += 1
-            beginChange(of: index, to: voters + [ids[joiner]], isMusters: false, reach)
+            guard model.votesAfterCopy else {
+                beginChange(of: index, to: voters + [ids[joiner]], isMusters: false, reach)
+                continue
+            }
+            guard let leader = node(leading: index) else { continue }
+            var next = groups[index].configuration
+            next.index += 1
+            next.voters.append(ids[joiner])
+            groups[index].nonVoters.append(ids[joiner])
+            groups[index].isMustersChange = false
+            commit(next, index, by: nil, at: leader, reach)
         }
     }
 

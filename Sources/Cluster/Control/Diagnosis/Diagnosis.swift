@@ -133,6 +133,8 @@ struct Diagnosis: Equatable, Codable {
     /// goes first instead, both others are.
     var isWeakenedByCopies: Bool { voting == .atOnce && nonVoters == nil }
 
+    func hasVote(_ id: MemberID) -> Bool { group.voters.contains(id) && nonVoters?.contains(id) != true }
+
     /// How many of the members that vote now meet a condition.
     func votes(where isIncluded: (Replica) -> Bool = { _ in true }) -> Int {
         voters.count { nonVoters?.contains($0.id) != true && isIncluded($0) }

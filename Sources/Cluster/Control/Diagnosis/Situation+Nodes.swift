@@ -48,6 +48,8 @@ extension Situation {
         guard directives.order(for: entry.name, at: now) == nil, entry.isSelfDescribed, !entry.standing.isSpeaking,
             !isGivenUp(entry), !isAvoided(entry), !hasNoRoom(entry), !entry.isSteppingAside
         else { return nil }
+        // An adapter that fails outright may do so for ever.
+        guard entry.standing.state != .unasked || entry.standing.isSlow else { return nil }
         let isLate = entry.isPresent && voting != .promoted && entry.contact != .unreached
         let isRestarting = entry.isPresent ? !isLostAsTarget(entry) : awaitedUntil(entry) != nil
         guard isLate || isRestarting, var node = node(for: entry, isTarget: true) else { return nil }

@@ -211,7 +211,7 @@ extension Coordinator {
                 of: partition, to: GroupChange(target: placed, leader: leader), .balance, for: .surplus,
                 because: [Self.reason(forResizingTo: ordered)])
         }
-        let isCopying = placed.contains { !group.voters.contains($0) }
+        let isCopying = placed.contains { !partition.hasVote($0) }
         let text = "an earlier reassignment was left unfinished on \(names.joined(separator: ", "))"
         let isDraining = group.voters.contains { !placed.contains($0) && situation.diagnoses[node: $0].isEmptied }
         let kind: Move.Class = !isCopying ? .balance : isDraining && !partition.lacksReplica ? .drain : .recover

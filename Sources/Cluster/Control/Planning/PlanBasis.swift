@@ -51,7 +51,7 @@ struct PlanBasis: Equatable, Codable {
 
     /// The exclusions that hold unless a partition has no other place.
     ///
-    /// - Complexity: O(rules + nodes)
+    /// - Complexity: O(rules + nodes), and O(replicas) while one node is dead and another is away.
     var softRules: [PlacementRule] {
         func soft(_ rule: PlacementRule, _ reluctance: Reluctance) -> PlacementRule {
             var rule = rule
@@ -59,9 +59,14 @@ struct PlanBasis: Equatable, Codable {
             return rule
         }
         let refused = refusedTargets.map { soft($0, .refused) }
-        let isRepairing = nodes.contains { $0.state == .dead } && !PlanningMutant.recoveriesWait.isActive
-        guard isRepairing, !away.isEmpty else { return refused }
-        // For all partitions, or the plan would fill these nodes with others to make up for the repairs.
-        return refused + [soft(PlacementRule(.exclude(away.map { .node($0) })), .delayed)]
+        let dead = Set(nodes.lazy.filter { $0.state == .dead }.map(\.id))
+        guard !away.isEmpty, !dead.isEmpty, !PlanningMutant.recoveriesWait.isActive else { return refused }
+        let demand = PlacementRule.Demand.exclude(away.map { .node($0) })
+        // A drain may wait for these nodes. Otherwise the plan would only fill them to make up for the repairs.
+        guard nodes.contains(where: { $0.state == .draining }) else {
+            return refused + [soft(PlacementRule(demand), .delayed)]
+        }
+        let repaired = partitions.filter { $0.replicas.contains(where: dead.contains) }
+        return refused + repaired.map { soft(PlacementRule($0.id, demand), .delayed) }
     }
 }

@@ -15,8 +15,11 @@ extension PlacementTrial {
             guard changes.element(partition.id, sortedBy: \.reassignment.partition) == nil else { return nil }
             return fetch(of: partition, by: partition.upcomingVoters.count { !partition.isInSync($0) })
         }
-        // New copies take turns, but those that are running share the rate.
-        let shared = (running.map(\.writes).max() ?? 0).multipliedSaturating(by: UInt64(running.count))
+        // New copies take turns, but those that are running share the rate. Those that a command finds get equal parts.
+        let shared =
+            cluster.agent == nil
+            ? (running.map(\.writes).max() ?? 0).multipliedSaturating(by: UInt64(running.count))
+            : running.reduce(UInt64(0)) { $0.addingSaturating($1.writes) }
         let load = max(planned.map(\.writes).max() ?? 0, shared)
         guard MoveTime.isStarved(by: load, rate: limit),
             let busiest = (planned + running).max(by: { $0.writes < $1.writes })

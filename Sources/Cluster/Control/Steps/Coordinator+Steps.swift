@@ -43,7 +43,8 @@ extension Coordinator {
         {
             return end(&goal, as: .cancelled)
         }
-        goal.keepVotersAdded(to: partition, since: former)
+        var former = former
+        goal.keepVotersAdded(to: partition, since: &former)
         var transfer = progress(of: goal, since: former, partition, row)
         judgeCopies(of: &goal, &transfer, partition)
         if let ending = goal.ending, isBack(goal, partition) { return end(&goal, as: ending.outcome) }
@@ -299,11 +300,13 @@ extension Coordinator {
 
 extension PlacementTarget.Goal {
     /// Lets the voters stay that an operator has added during the move. Only a proposal removes them.
-    fileprivate mutating func keepVotersAdded(to partition: Diagnosis, since transfer: Transfer) {
+    fileprivate mutating func keepVotersAdded(to partition: Diagnosis, since transfer: inout Transfer) {
         let isSwapping = !partition.upcomingVoters.isEmpty && !partition.reportedLeavers.isEmpty
         guard partition.voting == .atOnce, !isSwapping, !isGoingBack else { return }
         let own = change.target + receivers + transfer.dropped
-        change.target += transfer.newVoters(in: partition.group).filter { !own.contains($0) && $0 != transfer.added }
+        let added = transfer.newVoters(in: partition.group).filter { !own.contains($0) && $0 != transfer.added }
+        change.target += added
+        transfer.formerVoters += added.filter { !transfer.formerVoters.contains($0) }
     }
 
     /// Whether the group is on its way back to what it had.

@@ -12,8 +12,8 @@ struct Transfer: Codable {
     var copied: [MemberID] = []
     /// The new members whose copies were dropped.
     var dropped: [MemberID] = []
-    /// The voters at the start, without the copies that were running then.
-    let formerVoters: [MemberID]
+    /// The voters at the start, without the copies that were running then, and those that an operator has added since.
+    var formerVoters: [MemberID]
     /// When this coordinator started it; nil if an earlier one did.
     let startedAt: Instant?
     /// When there was progress last.

@@ -18,13 +18,15 @@ struct OpenMoves: Codable {
         var removesLocal: Bool = false
         /// The voters that the move still has to remove; nil after a restart. Not saved.
         var leavers: [MemberID]?
+        /// The members for which an earlier step has asked in vain. They may still join. Not saved.
+        var lateJoiners: [MemberID] = []
         /// Whether the last report has one of the joiners. Not saved.
         var hasJoined: Bool = false
 
         /// A voter that is neither in the goal nor still to be removed has been added by an operator, and stays.
         fileprivate mutating func note(_ voters: [MemberID]) {
             guard let leavers = leavers?.filter(voters.contains) else { return }
-            goal += voters.filter { !goal.contains($0) && !leavers.contains($0) }
+            goal += voters.filter { !(goal + leavers + lateJoiners).contains($0) }
             self.leavers = leavers
         }
 
@@ -68,11 +70,13 @@ struct OpenMoves: Codable {
             let place = entries.partitioningIndex { $0.partition >= step.partition }
             let isOpen = place < entries.count && entries[place].partition == step.partition
             // A move of two replicas stays open even if its second new member never joins.
-            let joined = isOpen ? entries.remove(at: place).joiners.filter(step.expectedVoters.contains) : []
+            let former = isOpen ? entries.remove(at: place) : nil
+            let joined = former?.joiners.filter(step.expectedVoters.contains) ?? []
+            let late = former.map { $0.lateJoiners + $0.joiners }?.filter { !goal.contains($0) } ?? []
             let entry = Entry(
                 partition: step.partition, joiners: joined + [joiner], goal: goal, until: now + patience,
                 removesLocal: !goal.contains(step.leader), leavers: step.expectedVoters.filter { !goal.contains($0) },
-                hasJoined: !joined.isEmpty)
+                lateJoiners: late.sorted().withoutRepetitions, hasJoined: !joined.isEmpty)
             entries.insert(entry, at: place)
             hasChanged = true
         }

@@ -15,7 +15,6 @@ public struct ReplicaReport: Hashable, Codable, Sendable {
     /// How the members decide.
     public var voting = Voting.promoted
     private var hasPeers: Bool = false
-    private var votesAfterCopy: Bool = false
     private var wanted: Int16?
     /// The bytes that are here.
     public var bytes: UInt64
@@ -23,6 +22,7 @@ public struct ReplicaReport: Hashable, Codable, Sendable {
     public var totalBytes: UInt64
     /// The member that the broker gives the lead back to by itself; nil if it prefers none.
     public var preferredLeader: MemberID?
+    private var votesAfterCopy: Bool = false
     private var needed: Int16?
     /// True if ``inSync`` is empty although the broker can tell, as when a message has an empty list.
     package var hasNoneInSync: Bool?
