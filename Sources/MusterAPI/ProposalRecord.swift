@@ -31,6 +31,8 @@ public struct ProposalRecord: Hashable, Codable, Sendable {
     public var balance: [Balance]
     /// The first thousand moves, in the order in which they would start, without those between disks. Nil in a ``Status``.
     public var moves: [PlanRecord.Move]?
+    /// What its moves put at risk while they run; nil if they weaken no partition.
+    public var risk: String?
 
     /// Creates a record.
     public init(id: String, moveCount: UInt64, copies: UInt64, bytes: UInt64, seconds: Double, balance: [Balance]) {

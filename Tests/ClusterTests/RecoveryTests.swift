@@ -51,6 +51,16 @@ import Testing
                 + "(risk: newer messages are lost); on \(survivor), run: shrink orders r2")
     }
 
+    @Test mutating func aMoveIsCancelledBeforeAnyDataIsGivenUp() {
+        var moving = Self.group(["r2": nil, "r4": nil])
+        moving.becomes = ["r4"]
+        bench.look([moving])
+        bench.look([moving], second: 20)
+        #expect(commands.isEmpty)
+        bench.look([moving], second: 40)
+        #expect(commands == ["shrink orders r2"])
+    }
+
     @Test mutating func anElectionIsNoLostMajority() {
         let electing = Self.group(["r1": nil, "r2": nil, "r4": nil])
         bench.look([electing])

@@ -72,6 +72,14 @@ import Testing
                 """)
     }
 
+    @Test func aProposalStatesItsRisk() {
+        var plan = PlanRecord(epoch: 1, generation: 1, moves: [], refused: [], lowerBound: 0)
+        plan.proposal = ProposalRecord(id: "0000002a", moveCount: 2, copies: 2, bytes: 300, seconds: 20, balance: [])
+        plan.proposal?.risk = "one failure can stop writes"
+        let lines = PlanTable.report(plan, isColoured: false, width: nil).split(separator: "\n")
+        #expect(lines.contains { $0.hasPrefix("risk ") && $0.hasSuffix(" one failure can stop writes") })
+    }
+
     @Test func aHealthyStatusOmitsHandshakeDrops() {
         var status = status { $0.traffic.dropped = ["pending_full": 12] }
         #expect(!StatusTable.render(status, isColoured: false).contains("dropped"))

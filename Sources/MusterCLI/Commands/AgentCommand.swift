@@ -152,7 +152,7 @@ struct AgentCommand: AsyncParsableCommand {
             for warning in answer.sight.warnings { Terminal.say("warning: \(title): \(warning)") }
             guard let problems = answer.sight.problems else { return true }
             for problem in problems { Terminal.say("error: \(title): \(problem)") }
-            if problems.isEmpty {
+            if problems.isEmpty, answer.sight.movesSafely {
                 Terminal.say(
                     answer.sight.warnings.isEmpty
                         ? "the adapter has everything it needs to move replicas"

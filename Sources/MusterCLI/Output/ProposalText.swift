@@ -31,8 +31,9 @@ enum ProposalText {
 
     static func rows(_ proposal: ProposalRecord, act: String?, diskMoves: UInt64 = 0) -> [[Table.Cell]] {
         let first: [Table.Cell] = [.init("proposal", .bold), .init("\(cost(proposal)); \(advice(proposal, act: act))")]
+        let risk: [[Table.Cell]] = proposal.risk.map { [["risk", .init($0)]] } ?? []
         // Moves between disks leave the balance of the nodes as it is.
-        return proposal.moveCount > diskMoves ? [first, ["balance", .init(balance(proposal))]] : [first]
+        return [first] + risk + (proposal.moveCount > diskMoves ? [["balance", .init(balance(proposal))]] : [])
     }
 
     /// For output that is no terminal.

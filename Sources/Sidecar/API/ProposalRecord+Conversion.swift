@@ -21,6 +21,7 @@ extension ProposalRecord {
 
     init(_ view: ProposalView) {
         self.init(view.summary)
+        risk = view.risk
         moves = view.moves.map { move in
             let (bytes, overflow) = move.bytes.multipliedReportingOverflow(by: UInt64(move.add.count))
             return PlanRecord.Move(PlanView.MoveView(waiting: move, bytes: overflow ? .max : bytes))

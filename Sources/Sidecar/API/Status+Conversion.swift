@@ -28,6 +28,7 @@ extension Status {
             membership: ProtocolRecord(statistics), replication: ReplicationRecord(statistics.cluster))
         (act, approval) = (view.act.rawValue, view.approval.map(ApprovalRecord.init))
         proposal = view.proposal.map { ProposalRecord($0.summary) }
+        proposal?.risk = view.proposal?.risk
         let reporting: [MemberView] = current.filter { $0.member.state.isPresent && !$0.isBrokerAbsent }
         let reports: [(String, DisksRecord)] = reporting.compactMap { node in
             node.attributes?.facts.disks.map { (node.member.name, DisksRecord($0)) }

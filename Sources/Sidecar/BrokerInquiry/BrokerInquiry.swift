@@ -27,6 +27,8 @@ package struct BrokerInquiry: Sendable {
         package var groups: Int
         /// Whether the broker takes no replicas now.
         package var isDrained: Bool
+        /// Whether the broker's version can move replicas safely.
+        package var movesSafely: Bool = true
         /// What the adapter cannot see or do, and what is wrong with the broker itself.
         package var warnings: [String] = []
         /// What would make a move fail, and what to do; nil if the adapter cannot tell.
@@ -146,6 +148,7 @@ package struct BrokerInquiry: Sendable {
             throw failure("the broker's name is \"\(look.node)\", but \"node.broker\" is \"\(expectedName)\"")
         }
         var sight = Sight(node: look.node, groups: look.groups.count, isDrained: look.isDrained)
+        sight.movesSafely = look.unsafeMoves == nil
         sight.warnings = Self.warnings(about: look).map(shown)
         guard look.checks else { return sight }
         do throws(Failure) {

@@ -29,6 +29,8 @@ struct RecoveryAdvisor {
         /// The members that are lost or have stopped.
         var missing: [String]
         var hasStrayVoter = false
+        /// Whether it is being moved, and its new member votes.
+        var isWeakened: Bool = false
     }
 
     private let broker: PolledBroker
@@ -84,7 +86,8 @@ struct RecoveryAdvisor {
         func casualty(_ damage: RecoveryProcedure.Damage, _ missing: [String]) -> Casualty {
             Casualty(
                 title: group.partition.description, key: group.key, partition: group.partition.index,
-                standing: standing, damage: damage, missing: missing, hasStrayVoter: hasStrayVoter)
+                standing: standing, damage: damage, missing: missing, hasStrayVoter: hasStrayVoter,
+                isWeakened: group.becomes != nil && group.voting == .atOnce)
         }
         // Removing that voter loses nothing, and may be all that the group needs to elect a leader.
         if hasStrayVoter { return casualty(.tooFew, []) }
@@ -143,7 +146,9 @@ struct RecoveryAdvisor {
         case .allLost, .memberLost:
             return age >= cluster.recoverAfter
                 || members.count(where: { cluster.givenUp.contains($0) }) == casualty.missing.count
-        case .quorumLost, .belowMinimum, .tooFew: return true
+        // Muster cancels the move if that helps, which loses nothing.
+        case .quorumLost: return !casualty.isWeakened || age >= 3 * Self.longestElection
+        case .belowMinimum, .tooFew: return true
         }
     }
 

@@ -59,6 +59,11 @@ struct PlacementTarget: Codable {
             let text = "the copy to \(goals[index].move.add.joined(separator: ", ")) was cancelled: \(reason.text)"
             adopted[place].move.reasons.append(MoveReasonCode.copyDropped.reason(text))
         }
+        for goal in goals where goal.outcome != .done {
+            guard let place = places[goal.partition], place < adopted.count, !goal.isWaiting || !goal.lateJoiners.isEmpty
+            else { continue }
+            adopted[place].lateJoiners = (goal.lateJoiners + goal.receivers).sorted().withoutRepetitions
+        }
         // Between two steps of a plan there may be no group that is on its way, and yet the plan goes on.
         let isUnderWay = goals.contains { $0.isActive || !$0.isOver && places[$0.partition] != nil }
         var finished: [Goal] = []
@@ -157,6 +162,8 @@ extension PlacementTarget {
         var outcome: PlanView.MoveState?
         /// Until when the step that it had sent before a rollback may still start a copy.
         var lateStepUntil: Instant?
+        /// The receivers of the goals that it replaces. The broker may still add them.
+        var lateJoiners: [MemberID] = []
         /// Why it waits, if it does.
         var wait: MoveWait?
         /// What was last published of it.

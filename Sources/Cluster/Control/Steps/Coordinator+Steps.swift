@@ -303,7 +303,7 @@ extension PlacementTarget.Goal {
     fileprivate mutating func keepVotersAdded(to partition: Diagnosis, since transfer: inout Transfer) {
         let isSwapping = !partition.upcomingVoters.isEmpty && !partition.reportedLeavers.isEmpty
         guard partition.voting == .atOnce, !isSwapping, !isGoingBack else { return }
-        let own = change.target + receivers + transfer.dropped
+        let own = change.target + receivers + lateJoiners + transfer.dropped
         let added = transfer.newVoters(in: partition.group).filter { !own.contains($0) && $0 != transfer.added }
         change.target += added
         transfer.formerVoters += added.filter { !transfer.formerVoters.contains($0) }

@@ -7,6 +7,11 @@ package struct ProposalView: Hashable, Sendable {
     package var moves: [Move]
 
     package init(_ summary: ProposalSummary, moves: [Move]) { (self.summary, self.moves) = (summary, moves) }
+
+    /// What its moves put at risk while they run; nil if they weaken no partition.
+    package var risk: String? {
+        moves.lazy.flatMap(\.reasons).first { $0.rule == MoveReasonCode.weakerMeanwhile.rawValue }?.text
+    }
 }
 
 /// The last approval, and what became of it.

@@ -54,6 +54,7 @@ extension PlanCommand {
             }
             let hasBegun = try await waitForStart(of: shown.id, client, refused: refused)
             guard !isJSON else { return Terminal.print(try OutputFormat.json(shown, isPretty: false)) }
+            if let risk = shown.risk { Terminal.say("warning: \(risk)") }
             Terminal.print("approved \(ProposalText.cost(shown))")
             Terminal.say(
                 hasBegun
