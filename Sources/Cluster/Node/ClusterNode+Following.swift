@@ -31,9 +31,11 @@ extension ClusterNode {
         inbox.updateAt =
             now + configuration.scale.pause(after: count, each: .microseconds(100), atMost: .milliseconds(200))
         let (table, local) = (replication.state.partitions, local)
+        let isReporting = !replication.state.isBrokerAbsent(local)
         let mustPersist = openMoves.update(
             fresh.filter { $0.leader == local }, own: { table.report(on: $0, by: local) },
-            isWanted: { [inbox] in inbox.hasStep(for: $0) }, patience: configuration.stallAfter, at: now)
+            isWanted: { [inbox] in inbox.hasStep(for: $0) }, isReporting: isReporting,
+            patience: configuration.stallAfter, at: now)
         if mustPersist {
             effects.persisted = persistedState(at: now)
             // Their surplus voters may have changed.

@@ -263,6 +263,12 @@ extension Coordinator {
     /// from and has not connected to it gets no new replicas for a while.
     private mutating func stall(_ goal: inout Goal, _ transfer: Transfer, _ partition: Diagnosis) {
         guard goal.ending == nil else { return end(&goal, as: .stalled) }
+        // Its copy is not at fault, and stays. A later plan takes it up again.
+        if !partition.hasQuorum, partition.nonVoters?.isEmpty == false {
+            let text = "postponed: too few replicas are reachable to commit a change"
+            goal.move.reasons.insert(WaitCode.quorumFirst.reason(text), at: 0)
+            return end(&goal, as: .cancelled)
+        }
         let begun = goal.receivers.filter { partition[$0] != nil && !partition.isInSync($0) }
         let hasSource = partition.group.leader.map(partition.isInSync) ?? false
         for id in StepMutant.blamesBystanders.isActive ? goal.receivers : hasSource ? begun : []

@@ -194,9 +194,11 @@ struct StepRules {
         let behind = leaving.filter { !partition.isInSync($0) }
         guard !partition.hasLearners, let late = behind.first(where: isDropped) ?? behind.first else { return nil }
         let isNeeded = !canDecide(group.voters + joining.prefix(1)) && !StepMutant.keepsLaggards.isActive
-        let isDue = isNeeded || isTakenBack || isDropped(late)
+        // Once its replacement votes, it would only raise the majority during a further copy.
+        let isReplaced = partition.nonVoters != nil && partition.standing.inSync >= target.count
+        let isDue = isNeeded || isReplaced || isTakenBack || isDropped(late)
         // For mere balance, no replica is replaced while it catches up.
-        let isWorking = balanced.contains(late) && partition.isCatchingUp(late)
+        let isWorking = balanced.contains(late) && partition.isCatchingUp(late) && !isReplaced
         let wouldAdd = partition.nonVoters?.isEmpty == true && !joining.isEmpty
         if isWorking, isDue || wouldAdd, !CopyMutant.rebalancesLaggards.isActive { return .wait(.catchingUp) }
         guard isDue else { return nil }

@@ -40,17 +40,21 @@ struct OpenMoves: Codable {
     /// Notes the steps that are new to the local broker, and forgets the moves that are over. Returns whether that has to
     /// be saved.
     ///
-    /// - Parameter isWanted: whether the coordinator still has a step for a partition.
+    /// - Parameters:
+    ///   - isWanted: whether the coordinator still has a step for a partition.
+    ///   - isReporting: whether the broker answers. Otherwise a missing report ends no move.
     mutating func update(
         _ steps: [ReplicaStep], own report: (PartitionID) -> ReplicaReport?,
-        isWanted: (PartitionID) -> Bool = { _ in false }, patience: Nanoseconds, at now: Instant
+        isWanted: (PartitionID) -> Bool = { _ in false }, isReporting: Bool = true, patience: Nanoseconds,
+        at now: Instant
     ) -> Bool {
         let goals = entries.map(\.goal)
         for index in entries.indices {
             let isWaiting = isWanted(entries[index].partition) && !StateMutant.forgetsWaitingMoves.isActive
-            entries[index].until = isWaiting ? nil : entries[index].until ?? now + patience
+            entries[index].until = isWaiting || !isReporting ? nil : entries[index].until ?? now + patience
         }
         entries = entries.compactMap { former in
+            guard isReporting else { return former }
             var entry = former
             let voters = report(entry.partition)?.group.voters ?? []
             entry.hasJoined = !former.isExpired(at: now) && voters.contains(where: entry.joiners.contains)
