@@ -39,7 +39,7 @@ extension Engine {
     }
 
     /// Whether an operator has asked to empty a node.
-    private func isDrained(_ node: Int) -> Bool {
+    func isDrained(_ node: Int) -> Bool {
         guard scenario.hasNoAgents else { return placement.requests.emptied.contains(processName(of: node)) }
         return (lastOperation?.emptied ?? []).contains(hosts[node].name) || lastRemovals.contains(hosts[node].name)
     }
