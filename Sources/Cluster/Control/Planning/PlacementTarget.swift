@@ -59,9 +59,8 @@ struct PlacementTarget: Codable {
             let text = "the copy to \(goals[index].move.add.joined(separator: ", ")) was cancelled: \(reason.text)"
             adopted[place].move.reasons.append(MoveReasonCode.copyDropped.reason(text))
         }
-        for goal in goals where goal.outcome != .done {
-            guard let place = places[goal.partition], place < adopted.count, !goal.isWaiting || !goal.lateJoiners.isEmpty
-            else { continue }
+        for goal in goals where goal.outcome != .done && (!goal.isWaiting || !goal.lateJoiners.isEmpty) {
+            guard let place = places[goal.partition], place < adopted.count else { continue }
             adopted[place].lateJoiners = (goal.lateJoiners + goal.receivers).sorted().withoutRepetitions
         }
         // Between two steps of a plan there may be no group that is on its way, and yet the plan goes on.
