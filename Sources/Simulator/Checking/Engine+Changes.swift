@@ -48,7 +48,7 @@ extension Engine {
     private func harm(of change: RequestedChange, _ index: Int, at node: Int, isTakenBack: Bool) -> String? {
         let (group, seen) = (brokers.groups[index], change.group)
         // A drain lets no replica onto its node.
-        let fillsDrained = change.next == .cancel && brokers.nodes(of: group.joiners).contains { isDrained($0) }
+        let fillsDrained = brokers.nodes(of: group.joiners).contains { isDrained($0) }
         if let becomes = seen.becomes, !group.upcoming.isEmpty, !group.isMustersChange, !fillsDrained,
             seen.members.allSatisfy({ $0.lag != nil || !becomes.contains($0.name) }), !isTakenBack
         {
