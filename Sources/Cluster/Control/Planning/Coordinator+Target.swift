@@ -113,7 +113,9 @@ extension Coordinator {
         because reasons: [Reason]
     ) -> Goal? {
         let (roster, members, group) = (situation.roster, change.target, partition.group)
-        let added = members.filter { !partition.hasVote($0) }
+        let added = members.filter {
+            !partition.hasVote($0) && (!group.voters.contains($0) || partition.copies.contains($0))
+        }
         let removed = (group.voters + group.learners).filter { !members.contains($0) }
         let leader = situation.leader(of: partition)
         let leads = change.leader != nil && change.leader != leader

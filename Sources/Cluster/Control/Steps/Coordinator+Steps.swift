@@ -310,7 +310,10 @@ extension PlacementTarget.Goal {
         let isSwapping = !partition.upcomingVoters.isEmpty && !partition.reportedLeavers.isEmpty
         guard partition.voting == .atOnce, !isSwapping, !isGoingBack else { return }
         let own = change.target + receivers + lateJoiners + transfer.dropped
-        let added = transfer.newVoters(in: partition.group).filter { !own.contains($0) && $0 != transfer.added }
+        // NATS may choose the replacement itself, so there a member that takes another one's place is not an operator's.
+        let leavers = partition.nonVoters == nil ? [] : transfer.seen.voters.filter { !change.target.contains($0) }
+        let added = transfer.newVoters(in: partition.group, leavers: leavers)
+            .filter { !own.contains($0) && $0 != transfer.added }
         change.target += added
         transfer.formerVoters += added.filter { !transfer.formerVoters.contains($0) }
     }

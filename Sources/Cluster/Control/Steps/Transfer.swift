@@ -32,7 +32,7 @@ struct Transfer: Codable {
     /// How often the copy has started again since it last got further than before.
     private var restarts: Int = 0
     /// What was seen so far.
-    private var seen = Seen()
+    private(set) var seen = Seen()
     var pace = CopyPace()
     var flow = CopyFlow()
     /// The bytes that it has taken from the budgets and not copied yet, and the node whose budget that is.
@@ -73,11 +73,11 @@ struct Transfer: Codable {
         lastBytes = bytes
     }
 
-    /// The voters that have joined a group since it was last seen, if none has left it meanwhile.
-    func newVoters(in group: GroupConfiguration) -> [MemberID] {
-        guard group.index > seen.index, !seen.voters.isEmpty, seen.voters.allSatisfy(group.voters.contains) else {
-            return []
-        }
+    /// The voters that have joined a group since it was last seen, if only these have left it meanwhile.
+    func newVoters(in group: GroupConfiguration, leavers: [MemberID]) -> [MemberID] {
+        guard group.index > seen.index, !seen.voters.isEmpty,
+            seen.voters.allSatisfy((group.voters + leavers).contains)
+        else { return [] }
         return group.voters.filter { !seen.voters.contains($0) }
     }
 
