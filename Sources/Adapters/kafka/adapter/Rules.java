@@ -91,8 +91,9 @@ final class Rules {
     /** Adds the keys to a look. `hidden` are the topics on the own disks that ACLs hide, and `doubt` is a further `unseen`. */
     void add(Map<String, Object> look, long contract, Node own, Volumes volumes, Set<String> hidden, Optional<String> doubt) {
         look.put("checks", true);
-        String unsafeMoves = connection.isRedpanda() ? Changes.REDPANDA : minimums.versions().unsafeMoves();
-        connection.memory().noteUnsafeMoves(unsafeMoves);
+        String versionRisk = minimums.versions().unsafeMoves();
+        connection.memory().noteUnsafeMoves(versionRisk);
+        String unsafeMoves = connection.isRedpanda() ? Changes.REDPANDA : versionRisk;
         if (contract >= 10 && unsafeMoves != null) look.put("unsafeMoves", unsafeMoves);
         if (cluster.get() != null) look.put("cluster", cluster.value);
         if (!registered.hasExpired()) {
