@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import muster.kafka.ThrottleSettings.Edits;
 import muster.kafka.ThrottleSettings.Entry;
@@ -32,6 +34,8 @@ final class ClusterThrottles {
         RELEASING
     }
 
+    private static final int PROPAGATION_MILLISECONDS = 50;
+
     private final Overview overview;
     private final ThrottleSettings settings;
     /** The entries that this command has set, or has taken over from a killed one. */
@@ -43,6 +47,8 @@ final class ClusterThrottles {
     private final Map<Integer, Allowance> allowances = new HashMap<>();
     /** The last value of each broker that would need no adjusting. */
     private final Map<Integer, Long> plain = new HashMap<>();
+    /** The brokers that had no rate when the last `keep` gave them one, and those that have failed to report theirs. */
+    private final Set<Integer> firstRates = new HashSet<>(), unconfirmed = new HashSet<>();
     private Map<Integer, Throttle> wishes = Map.of();
 
     ClusterThrottles(Overview overview) {
@@ -100,6 +106,7 @@ final class ClusterThrottles {
         Set<ConfigResource> known = settings.read(admin, due);
 
         Edits edits = new Edits();
+        firstRates.clear();
         Set<Entry> present = settings.entries(), needed = new HashSet<>();
         present.retainAll(own);
         wanted.keySet().stream().filter(entry -> mayThrottle(entry.broker, known)).forEach(needed::add);
@@ -114,6 +121,20 @@ final class ClusterThrottles {
         if (refusal != null) throw new ExecutionException(refusal);
         due.removeAll(known);
         due.addAll(edits.resources());
+        return due;
+    }
+
+    /** Waits until the senders report their first rates, so that no copy begins without one. Returns those that fail to, each once. */
+    Set<Integer> confirm(Admin admin) throws InterruptedException {
+        Set<Integer> due = firstRates.stream().filter(broker -> wishes.containsKey(broker) && !unconfirmed.contains(broker))
+            .collect(Collectors.toCollection(TreeSet::new));
+        for (long end = Looks.deadline(ThrottleSettings.CONFIRMATION_SECONDS); !due.isEmpty() && end - System.nanoTime() > 0;) {
+            Set<ConfigResource> known = settings.read(admin, due.stream().map(ThrottleSettings::broker).collect(Collectors.toSet()));
+            // The polls deal with a broker that does not respond.
+            due.removeIf(broker -> !mayThrottle(broker, known) || settings.rates().containsKey(broker));
+            if (!due.isEmpty()) TimeUnit.MILLISECONDS.sleep(PROPAGATION_MILLISECONDS);
+        }
+        unconfirmed.addAll(due);
         return due;
     }
 
@@ -135,7 +156,9 @@ final class ClusterThrottles {
                 return;
             }
             long rate = ThrottleSettings.marked(value);
-            if (mayThrottle(broker, known) && settings.rates().getOrDefault(broker, 0L) != rate) edits.setRate(broker, rate);
+            if (!mayThrottle(broker, known) || settings.rates().getOrDefault(broker, 0L) == rate) return;
+            edits.setRate(broker, rate);
+            if (!settings.rates().containsKey(broker)) firstRates.add(broker);
         });
     }
 

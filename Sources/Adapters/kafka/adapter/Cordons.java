@@ -1,12 +1,13 @@
 package muster.kafka;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -65,32 +66,19 @@ final class Cordons {
 
     /** Returns what has happened, for the operator. */
     String cordon(int number) throws IOException, InterruptedException {
-        Admin admin = connection.admin();
-        ConfigResource broker = ThrottleSettings.broker(number);
-        String risk = "warning: Kafka may place new partitions on broker " + number + ", because it cannot be cordoned: ";
+        String risk = "warning: Kafka may place new partitions on broker " + number;
         try {
-            Config settings = admin.describeConfigs(List.of(broker)).values().get(broker).get();
-            ConfigEntry former = settings.get(CONFIG);
-            if (former == null) return risk + "that needs Kafka 4.3";
-            List<String> wanted = extended(entries(former), settings);
-            if (wanted.equals(entries(former))) return "broker " + number + " is cordoned already";
-            AlterConfigOp change = new AlterConfigOp(new ConfigEntry(CONFIG, String.join(",", wanted)), AlterConfigOp.OpType.SET);
-            admin.incrementalAlterConfigs(Map.of(broker, List.of(change))).values().get(broker).get();
-            boolean restores = isDynamic(former) && !entries(former).isEmpty();
-            return "broker " + number + " is cordoned, so it gets no new partitions; to undo that, run: " + (restores
-                ? Installation.listSetting(server, connection.settings(), broker, CONFIG, entries(former)) : removal(number));
-        } catch (ExecutionException problem) {
-            return risk + connection.explain(problem);
+            DiskCordons present = new DiskCordons(connection.admin(), number);
+            if (!present.areSupported()) return risk + ", because it cannot be cordoned: that needs Kafka 4.3";
+            Optional<String> failure = present.cordonAll();
+            if (failure.isPresent()) return risk + ". " + failure.get();
+            if (present.haveAll()) return "broker " + number + " is cordoned already";
+            List<String> former = own(present.configs);
+            return "broker " + number + " is cordoned, so it gets no new partitions; to undo that, run: " + (former.isEmpty()
+                ? removal(number) : Installation.listSetting(server, connection.settings(), ThrottleSettings.broker(number), CONFIG, former));
+        } catch (ExecutionException | TimeoutException problem) {
+            return risk + ", because it cannot be cordoned: " + connection.explain(problem);
         }
-    }
-
-    /** A list stays a list, so that no later command takes it for its own and deletes it. */
-    private static List<String> extended(List<String> cordoned, Config settings) {
-        List<String> directories = directories(settings);
-        if (cordoned.isEmpty() || cordoned.contains(ALL) || directories.isEmpty()) return List.of(ALL);
-        List<String> all = new ArrayList<>(cordoned);
-        directories.stream().filter(directory -> !cordoned.contains(directory)).forEach(all::add);
-        return all;
     }
 
     /** The directories that an operator has cordoned, apart from those in the broker's server.properties. */
@@ -110,7 +98,7 @@ final class Cordons {
      * @param kept the directories that stay cordoned.
      */
     void uncordon(int number, boolean isRollback, List<String> kept, List<String> notes, List<String> refusals)
-        throws IOException, InterruptedException, ExecutionException {
+        throws IOException, InterruptedException, ExecutionException, TimeoutException {
         ConfigResource broker = ThrottleSettings.broker(number);
         Config settings = read(connection.admin(), number);
         List<String> former = entries(settings.get(CONFIG));
@@ -128,10 +116,14 @@ final class Cordons {
         connection.admin().incrementalAlterConfigs(Map.of(broker, List.of(change))).values().get(broker).get();
         settings = await(connection.admin(), number, reported -> own(reported).equals(kept));
         List<String> left = entries(settings.get(CONFIG));
+        DiskCordons result = new DiskCordons(connection.admin(), number);
+        Optional<String> failure = result.unlifted(any -> true);
         String done = "broker " + number + " is no longer cordoned";
-        if (left.isEmpty()) {
+        if (failure.isPresent()) {
+            refusals.add(failure.get());
+        } else if (left.isEmpty()) {
             notes.add(done + (former.contains(ALL) ? "" : ", and neither is any of its directories " + String.join(", ", former)));
-        } else if (!kept.isEmpty() || !extended(left, settings).equals(left)) {
+        } else if (!kept.isEmpty() || !result.haveAll()) {
             notes.add(done + ", apart from " + String.join(", ", left));
         } else {
             boolean isStatic = settings.get(CONFIG).source() == ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG;

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
@@ -53,6 +54,7 @@ final class DiskMoves {
     private static List<String> texts(Object list) { return Json.asList(list).stream().map(DiskMoves::text).collect(Collectors.toList()); }
 
     Map<String, Object> answer() throws Exception {
+        DiskCordons.LOCK.lock();
         try {
             // The client would wait for such a broker until its timeout.
             if (!Looks.numbers(connection.brokers()).contains(broker)) throw new Refusal("broker " + broker + " is offline");
@@ -67,6 +69,8 @@ final class DiskMoves {
         } catch (ExecutionException problem) {
             if (problem.getCause() instanceof RetriableException) throw problem;
             return Map.of("refused", connection.explain(problem));
+        } finally {
+            DiskCordons.LOCK.unlock();
         }
     }
 
@@ -75,7 +79,8 @@ final class DiskMoves {
         try {
             DiskCordons present = new DiskCordons(admin, broker);
             if (!present.areSupported()) throw new Refusal("cordoning a disk needs Kafka 4.3");
-            present.change(paths, cordons);
+            Optional<String> failure = cordons ? present.cordon(paths) : present.uncordon(paths);
+            if (failure.isPresent()) throw new Refusal(failure.get());
         } catch (ExecutionException problem) {
             if (!(problem.getCause() instanceof ClusterAuthorizationException)) throw problem;
             throw new Refusal("cordoning a disk needs DescribeConfigs and AlterConfigs on the cluster");
@@ -85,6 +90,7 @@ final class DiskMoves {
     private void move() throws Exception {
         Volumes volumes = new Volumes();
         volumes.take(admin, broker, admin.describeLogDirs(List.of(broker)).descriptions().get(broker).get());
+        BrokerConfigs.read(admin, List.of(broker)).values().forEach(volumes::take);
         Layout layout = volumes.layout();
         Map<TopicPartitionReplica, String> moves = new HashMap<>(), cancels = new HashMap<>();
         for (Map.Entry<TopicPartition, String> target : targets.entrySet()) {
@@ -102,7 +108,7 @@ final class DiskMoves {
         List<String> lifted = cancels.values().stream().filter(volumes::isCordoned).collect(Collectors.toList());
         DiskCordons cordons = lifted.isEmpty() ? null : new DiskCordons(admin, broker);
         try {
-            if (cordons != null) cordons.change(lifted, false);
+            if (cordons != null) cordons.uncordon(lifted);
             send(cancels);
         } finally {
             if (cordons != null) cordons.restore();

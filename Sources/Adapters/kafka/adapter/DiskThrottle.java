@@ -45,7 +45,7 @@ final class DiskThrottle {
 
     private static boolean isForeign(Config configs) {
         return rate(configs) == null && configs.get(Lease.CONFIG) != null && configs.get(Lease.CONFIG).synonyms().stream()
-            .anyMatch(each -> each.source() != ConfigSource.DEFAULT_CONFIG && !Lease.isLease(each.value()));
+            .anyMatch(each -> ThrottleSettings.isInForce(each.source()) && !Lease.isLease(each.value()));
     }
 
     /** Sets the limit, or removes it for a null rate. It does nothing if Kafka forbids that, or if another tool has set one. */

@@ -30,7 +30,7 @@ final class ForeignThrottles {
         Map<String, ConfigEntry> entries = new LinkedHashMap<>();
         for (String name : List.of(ThrottleSettings.RATE, ThrottleSettings.LIST, FOLLOWER_RATE, FOLLOWER_LIST)) {
             ConfigEntry entry = config.get(name);
-            if (entry == null || entry.source() == ConfigEntry.ConfigSource.DEFAULT_CONFIG) continue;
+            if (entry == null || !ThrottleSettings.isInForce(entry.source())) continue;
             if (entry.value() == null || !entry.value().isBlank()) entries.put(name, entry);
         }
         if (entries.isEmpty()) found.remove(resource);
@@ -69,13 +69,8 @@ final class ForeignThrottles {
         Set<String> commands = new LinkedHashSet<>();
         for (ConfigResource resource : obstacles) {
             List<String> own = new ArrayList<>(), defaults = new ArrayList<>();
-            found.get(resource).forEach((name, entry) -> {
-                if (entry.source() == ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG) {
-                    commands.add("# remove " + name + " from the server.properties of broker " + resource.name());
-                } else {
-                    (entry.source() == ConfigEntry.ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG ? defaults : own).add(name);
-                }
-            });
+            found.get(resource).forEach(
+                (name, entry) -> (entry.source() == ConfigEntry.ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG ? defaults : own).add(name));
             if (!own.isEmpty()) commands.add(removal.apply(resource, String.join(",", own)));
             if (!defaults.isEmpty()) commands.add(removal.apply(ThrottleSettings.ALL_BROKERS, String.join(",", defaults)));
         }

@@ -53,6 +53,7 @@ final class Looks {
     private final Run run = new Run();
     private final Rules rules;
     private final Throttles throttles;
+    private final CordonRenewal renewal;
     /** The partitions that are being reassigned, by Muster or by other tools; null until the controller has answered. */
     private Map<TopicPartition, PartitionReassignment> moving;
     /** Since when the controller has not answered; null if it answered the last look. */
@@ -71,6 +72,7 @@ final class Looks {
     Looks(Connection connection) {
         this.connection = connection;
         rules = new Rules(connection);
+        renewal = new CordonRenewal(connection);
         throttles = new Throttles(connection, rules.minimums().versions());
         rules.minimums().share((resource, settings) -> {
             throttles.settings().take(resource, settings);
@@ -127,6 +129,7 @@ final class Looks {
             copies.addAll(successors(own));
             Set<ConfigResource> known = throttles.read(admin, own, request.throttle, copies, topics, alive, request.isFresh);
             if (request.throttle != null || request.unthrottles) throttles.keep(admin, request.throttle, copies, known);
+            if (request.unthrottles && throttles.mayWrite()) renewal.keep(own, disks.volumes()).ifPresent(System.err::println);
         }
         Optional<String> doubt = Optional.empty();
         if (contract >= 3 && request.isFresh) {

@@ -31,6 +31,7 @@ final class Standalone {
     private final Overview overview;
     private final Lease lease;
     private final ClusterThrottles throttles;
+    private final CordonRenewal renewal;
     private final List<String> refusals = new ArrayList<>(), notes = new ArrayList<>();
     /** Whether the user may change configs, and whether nothing else prevents throttles. */
     private boolean mayWrite, mayThrottle;
@@ -46,6 +47,7 @@ final class Standalone {
         overview = new Overview(connection);
         lease = new Lease(connection);
         throttles = new ClusterThrottles(overview);
+        renewal = new CordonRenewal(connection);
     }
 
     Map<String, Object> answer(Map<String, Object> request) throws Exception {
@@ -107,8 +109,10 @@ final class Standalone {
         else warnOfForeignThrottles();
         for (Integer broker : Looks.numbers(overview.brokers())) {
             Volumes volumes = overview.volumes(broker);
+            volumes.ignoredCordons().stream().filter(volumes.cordons()::isMisspelled).findFirst()
+                .ifPresent(path -> notes.add("warning: " + volumes.cordons().advice(broker, path)));
             if (!volumes.areCordoned() || reopened.contains(broker.toString())) continue;
-            notes.add("warning: the cordoned broker " + broker + " gets no replicas; " + cordons().undoing(broker, volumes.cordon()));
+            notes.add("warning: the cordoned broker " + broker + " gets no replicas; " + cordons().undoing(broker, volumes.cordons().config));
         }
         if (Lease.exists(connection.admin())) return;
         refuseAgents();
@@ -168,12 +172,16 @@ final class Standalone {
     private void throttle(List<Map<String, Object>> limits) throws Exception {
         if (lease.isLost()) refusals.add(TAKEN_OVER);
         else refuseAgents();
-        if (!refusals.isEmpty() || !mayThrottle) return;
+        if (!refusals.isEmpty()) return;
+        for (int broker : overview.alive()) renewal.keep(broker, overview.volumes(broker)).ifPresent(text -> notes.add("warning: " + text));
+        if (!mayThrottle) return;
         Map<Integer, Throttle> wishes = new HashMap<>();
         for (Map<String, Object> limit : limits) wishes.put(Integer.valueOf((String) limit.get("node")), Throttle.of(limit));
         throttles.ask(wishes);
         try {
             throttles.keep(connection.admin(), overview.alive(), ClusterThrottles.Purpose.RUNNING);
+            throttles.confirm(connection.admin())
+                .forEach(broker -> lackThrottle("some copies are not throttled", ThrottleSettings.unconfirmed(broker)));
         } catch (ExecutionException problem) {
             mayThrottle = false;
             lackThrottle("reassignments are not throttled", "Kafka rejected a throttle: " + connection.explain(problem));

@@ -33,6 +33,8 @@ final class ThrottleSettings {
     static final String RATE = "leader.replication.throttled.rate";
     static final String LIST = "leader.replication.throttled.replicas";
     static final ConfigResource ALL_BROKERS = new ConfigResource(ConfigResource.Type.BROKER, "");
+    /** How long a broker may take to report its first rate. */
+    static final int CONFIRMATION_SECONDS = 10;
     private static final long MARK = 6878, MARK_EVERY = 10_000;
     private static final Pattern MARKED = Pattern.compile("(0|[1-9][0-9]{0,8}):00(0|[1-9][0-9]{0,9})");
 
@@ -68,6 +70,17 @@ final class ThrottleSettings {
 
     /** The next lower rate that has the mark, or the lowest one. */
     static long marked(long rate) { return Math.max(MARK_EVERY, rate - MARK) / MARK_EVERY * MARK_EVERY + MARK; }
+
+    /** Kafka lists the throttle rates of server.properties, but only dynamic ones limit anything. */
+    static boolean isInForce(ConfigEntry.ConfigSource source) {
+        return source != ConfigEntry.ConfigSource.DEFAULT_CONFIG && source != ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG;
+    }
+
+    /** What to do about a rate that has no effect. */
+    static String unconfirmed(int broker) {
+        return "broker " + broker + " has not applied the " + RATE + " that Kafka accepted: check that it follows the metadata log, and "
+            + "that no other tool deletes that config";
+    }
 
     static ConfigResource broker(int number) { return new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(number)); }
 
@@ -118,7 +131,7 @@ final class ThrottleSettings {
         readBrokers.add(broker);
         rates.remove(broker);
         foreignRates.remove(broker);
-        if (rate == null || rate.source() == ConfigEntry.ConfigSource.DEFAULT_CONFIG) return;
+        if (rate == null || !isInForce(rate.source())) return;
         String value = String.valueOf(rate.value());
         boolean isMarked = value.matches("[0-9]{0,14}" + MARK);
         if (isMarked && rate.source() == ConfigEntry.ConfigSource.DYNAMIC_BROKER_CONFIG) rates.put(broker, Long.valueOf(value));

@@ -26,6 +26,8 @@ final class Throttles {
     private static final int MOST_ASKED = 50;
     /** How often it asks. A poll that sets a throttle always reads its own topics first. */
     private static final int SURVEY_SECONDS = 10;
+    /** When it tries again after a rate has had no effect. */
+    private static final int RETRY_SECONDS = 60;
 
     private final Connection connection;
     private final Versions versions;
@@ -43,6 +45,9 @@ final class Throttles {
     /** The partitions of the last poll that the own broker copies. */
     private Set<TopicPartition> sent = Set.of();
     private Cached<Boolean> survey = Cached.unknown();
+    /** Expires if poll after poll sets the own broker's first rate; null if the last one did not. */
+    private Cached<Boolean> confirmation;
+    private Cached<String> unconfirmed = Cached.unknown();
     private int own;
     /** Why the own broker gets no throttle; null if it does. */
     private String obstacle = "Kafka has not responded yet";
@@ -60,6 +65,8 @@ final class Throttles {
     Standby standby() { return standby; }
 
     boolean arePossible() { return obstacle == null; }
+
+    boolean mayWrite() { return rights.mayWrite(); }
 
     /** The own broker's entries, as far as the polls know them. */
     Set<Entry> ownEntries() {
@@ -86,8 +93,17 @@ final class Throttles {
         shortened.retainAll(topics);
         rights.read(admin, topics, isFresh);
         Set<ConfigResource> known = settings.read(admin, due(wish, copies, alive));
+        if (known.contains(ThrottleSettings.broker(own))) confirm();
         note(settings.foreign(own));
         return known;
+    }
+
+    /** Reads back the rate that the last poll has set. */
+    private void confirm() {
+        if (settings.rates().containsKey(own)) unconfirmed = Cached.unknown();
+        if (requested.isEmpty() || settings.rates().containsKey(own)) confirmation = null;
+        else if (confirmation == null) confirmation = new Cached<>(true, ThrottleSettings.CONFIRMATION_SECONDS);
+        else if (confirmation.hasExpired()) unconfirmed = new Cached<>(ThrottleSettings.unconfirmed(own), RETRY_SECONDS);
     }
 
     /** @param wish null if the agent knows of no copy. Then the throttles of reassignments under way stay as they are, but for a pause. */
@@ -97,6 +113,7 @@ final class Throttles {
         ThrottleSettings.Edits edits = new ThrottleSettings.Edits();
         if (wish != null && settings.foreign(own) == null) needed.addAll(wish.entries(own));
         requested = Set.of();
+        if (wish == null || !arePossible()) confirmation = null;
         if (wish != null && arePossible() && known.contains(ThrottleSettings.broker(own))) {
             requested = wish.entries(own);
             wish.add(edits, settings, own, wish.isPaused ? allowance.lowest(wish.rate) : allowance.value(wish.rate));
@@ -170,6 +187,7 @@ final class Throttles {
     private void note(String foreign) {
         String now = foreign != null ? "another tool has set " + foreign : rights.obstacle();
         if (now == null) now = versions.throttleObstacle();
+        if (now == null) now = unconfirmed.get();
         if (now != null && !Objects.equals(now, obstacle)) System.err.println("replication from this broker is not throttled: " + now);
         obstacle = now;
     }

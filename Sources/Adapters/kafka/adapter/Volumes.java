@@ -12,9 +12,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
-import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.LogDirDescription;
 
 /** The own broker's log directories: which have failed, which take new replicas, and how much room they have. */
@@ -27,7 +28,7 @@ final class Volumes {
     private final List<String> failed = new ArrayList<>();
     private final Map<String, LogDirDescription> open = new TreeMap<>();
     private final Map<String, LogDirDescription> cordoned = new TreeMap<>();
-    private ConfigEntry cordon;
+    private CordonList cordons = CordonList.UNKNOWN;
     private Layout layout = Layout.NONE;
 
     /** Notes a broker's description of its directories, and returns it, or a later one if it was inconsistent. */
@@ -42,12 +43,15 @@ final class Volumes {
             if (directory.error() != null) failed.add(path);
             else sort(path, directory);
         });
+        // The settings may be a minute old, and only new ones tell a lifted cordon from one that has lapsed.
+        boolean isInDoubt = !cordons(path -> !cordons.has(path) || !isFlagged(cordoned.get(path)).orElse(false)).isEmpty();
+        if (isInDoubt && cordons.config != null) BrokerConfigs.read(admin, List.of(broker)).values().forEach(this::take);
         return directories;
     }
 
     /** Notes the broker's settings. */
     void take(Config settings) {
-        cordon = settings.get(Cordons.CONFIG);
+        cordons = new CordonList(settings);
         Map<String, LogDirDescription> working = new HashMap<>(open);
         working.putAll(cordoned);
         open.clear();
@@ -55,17 +59,37 @@ final class Volumes {
         working.forEach(this::sort);
     }
 
-    private void sort(String path, LogDirDescription directory) { (isCordoned(path, directory) ? cordoned : open).put(path, directory); }
+    /** A directory is cordoned if `cordoned.log.dirs` names it. The broker's flag shows a new cordon sooner, and needs no further right. */
+    private void sort(String path, LogDirDescription directory) {
+        (cordons.has(path) || isFlagged(directory).orElse(false) ? cordoned : open).put(path, directory);
+    }
 
-    /** The broker's `cordoned.log.dirs`; null if it is unknown. */
-    ConfigEntry cordon() { return cordon; }
+    CordonList cordons() { return cordons; }
+
+    private List<String> cordons(Predicate<String> which) { return cordoned.keySet().stream().filter(which).collect(Collectors.toList()); }
+
+    /** The cordoned directories that the broker treats as open. */
+    List<String> ignoredCordons() { return cordons(path -> !isFlagged(cordoned.get(path)).orElse(!cordons.isMisspelled(path))); }
+
+    /** Whether the broker ignores a cordon that it could enforce, as it does after a restart. */
+    boolean hasLapsedCordon() { return !ignoredCordons().stream().allMatch(cordons::isMisspelled); }
+
+    /** The directories that only the broker's flag calls cordoned. */
+    List<String> unlistedCordons() { return cordons(path -> !cordons.has(path)); }
+
+    List<String> paths() {
+        List<String> paths = new ArrayList<>(open.keySet());
+        paths.addAll(cordoned.keySet());
+        paths.addAll(failed);
+        return paths;
+    }
 
     List<String> failed() { return failed; }
 
     Layout layout() { return layout; }
 
     /** Kafka reports no cordon for a failed directory, so the broker's settings tell. */
-    boolean isCordoned(String path) { return cordoned.containsKey(path) || failed.contains(path) && isListed(path); }
+    boolean isCordoned(String path) { return cordoned.containsKey(path) || failed.contains(path) && cordons.has(path); }
 
     /** Whether `cordoned.log.dirs` names every directory that works. */
     boolean areCordoned() { return open.isEmpty() && !cordoned.isEmpty(); }
@@ -108,17 +132,13 @@ final class Volumes {
         }
     }
 
-    /** A client before 4.3 sees a cordon only in the broker's settings, where a path may be relative. */
-    private boolean isCordoned(String path, LogDirDescription directory) {
+    /** Whether the broker enforces a cordon of the directory; empty with a client before 4.3. */
+    private static Optional<Boolean> isFlagged(LogDirDescription directory) {
         try {
-            return directory.isCordoned();
+            return Optional.of(directory.isCordoned());
         } catch (NoSuchMethodError earlierClient) {
-            return isListed(path);
+            return Optional.empty();
         }
-    }
-
-    private boolean isListed(String path) {
-        return Cordons.entries(cordon).stream().anyMatch(entry -> entry.equals(Cordons.ALL) || Path.of(path).endsWith(entry));
     }
 
     /** What is known of the file system of a directory. */

@@ -77,7 +77,8 @@ import org.apache.kafka.common.security.JaasConfig;
  * description of its disks by one client omits the future replicas; `tornCordon`, if a broker is still applying a
  * client's change of its cordon when that client next asks for its configs; `log.dirs.BROKER`, `metadata.log.dir.BROKER` and
  * `process.roles.BROKER`, as its server.properties spells them; `stale.TOPIC`, as REPLICAS:ISR:COUNT, which a client's first
- * COUNT descriptions of topics show.
+ * COUNT descriptions of topics show; `deaf.BROKER`, if it applies no change of its configs; `staticFollower.BROKER`, the rate for
+ * followers in its server.properties.
  */
 final class FileCluster implements Admin {
     /** Some settings, with the versions that introduced them. */
@@ -274,13 +275,29 @@ final class FileCluster implements Admin {
 
     private List<Integer> registered() { return numbers(facts.getProperty("registered", "1,2,3,4,5")); }
 
+    /** A broker compares the entries of its cordon, or for `*` those of `log.dirs`, with its absolute paths as texts. */
     private List<String[]> disks(int broker) {
-        List<String> cordoned = List.of(throttles.describeCordon("" + broker, false).value().split(","));
+        List<String> listed = entries(throttles.hasRestarted(broker) ? "" : throttles.describeCordon("" + broker, false).value());
+        List<String> cordoned = listed.contains("*") ? logDirs(broker) : listed;
         return fact("disks." + broker, "/data:open:9000:5000").stream().map(text -> {
             String[] disk = text.split(":");
-            if (disk[1].equals("open") && (cordoned.contains("*") || cordoned.contains(disk[0]))) disk[1] = "cordoned";
+            if (disk[1].equals("open") && cordoned.contains(disk[0])) disk[1] = "cordoned";
             return disk;
         }).collect(Collectors.toList());
+    }
+
+    private static List<String> entries(String list) { return list.isBlank() ? List.of() : List.of(list.trim().split("\\s*,\\s*")); }
+
+    private List<String> logDirs(int broker) {
+        return entries(facts.getProperty("log.dirs." + broker, facts.getProperty("disks." + broker, "/data").replaceAll(":[^,]*", "")));
+    }
+
+    /** A broker accepts only entries that `log.dirs` spells in the same way. */
+    private void validate(ConfigResource resource, AlterConfigOp change) {
+        if (!change.entry.name.equals(FileThrottles.CORDON) || change.type != AlterConfigOp.OpType.SET) return;
+        List<String> given = entries(change.entry.value());
+        if (given.equals(List.of("*")) || logDirs(Integer.parseInt(resource.name())).containsAll(given)) return;
+        throw new ApiException("All entries in cordoned.log.dirs must be present in log.dirs or log.dir");
     }
 
     /** Null if the broker has no such replica. */
@@ -421,6 +438,10 @@ final class FileCluster implements Admin {
                 "log.segment.delete.delay.ms", new ConfigEntry("" + deleteDelay(), ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG));
             String directories = disks(Integer.parseInt(broker)).stream().map(disk -> disk[0]).collect(Collectors.joining(","));
             if (!isTopic) addStatic(entries, broker, directories);
+            if (facts.containsKey("staticFollower." + resource.name())) {
+                entries.put("follower.replication.throttled.rate", new ConfigEntry(
+                    facts.getProperty("staticFollower." + resource.name()), ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG));
+            }
             if (facts.containsKey("follower." + resource.name())) {
                 entries.put(FileThrottles.name(resource).replace("leader", "follower"), new ConfigEntry(
                     facts.getProperty("follower." + resource.name()),
@@ -619,7 +640,9 @@ final class FileCluster implements Admin {
                 throw new TopicAuthorizationException(resource.name());
             }
             if (facts.containsKey("policy")) throw new ApiException("the policy forbids it");
-            FileThrottles changed = options.onlyValidates ? new FileThrottles(throttles.toString()) : throttles;
+            wishes.get(resource).forEach(change -> validate(resource, change));
+            boolean isLost = options.onlyValidates || facts.containsKey("deaf." + resource.name());
+            FileThrottles changed = isLost ? new FileThrottles(throttles.toString()) : throttles;
             String cordon = throttles.describeCordon(resource.name(), false).value();
             wishes.get(resource).forEach(change -> changed.alter(resource, change));
             boolean isNew = !cordon.equals(throttles.describeCordon(resource.name(), false).value());
