@@ -13,7 +13,7 @@ nodes:
 voters: [n1, n2, n3]
 topics:
   - {name: orders, partitions: 4, replicas: 3, size: 10MB}
-brokers: {like: rabbitmq}
+brokers: {foreign: true}
 links:
   default: {latency: {uniform: {min: 1ms, max: 10ms}}}
 timeline:

@@ -10,7 +10,7 @@ nodes: {count: 5, config: {act: on-events, balance: load, recover_after: 15s}}
 voters: [n1, n2, n3]
 topics:
   - {name: orders, partitions: 6, replicas: 3, size: 500MB}
-brokers: {like: rabbitmq}
+brokers: {foreign: true}
 links:
   default: {latency: {uniform: {min: 1ms, max: 10ms}}}
 timeline:

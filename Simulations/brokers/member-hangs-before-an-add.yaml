@@ -10,7 +10,7 @@ nodes: {count: 4, config: {act: on-events}}
 voters: [n1, n2, n3]
 topics:
   - {name: orders, partitions: 4, replicas: 3, size: 100MB}
-brokers: {like: rabbitmq}
+brokers: {foreign: true}
 links:
   default: {latency: {uniform: {min: 1ms, max: 10ms}}}
 timeline:

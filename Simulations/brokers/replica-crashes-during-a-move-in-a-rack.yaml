@@ -20,7 +20,7 @@ nodes:
 voters: [n1, n2, n3]
 topics:
 - {name: orders, partitions: 4, replicas: 3, size: 100MB, traffic: 2MB/s, skew: 10x}
-brokers: {like: rabbitmq, cancels: true, disk: 100GB}
+brokers: {foreign: true, cancels: true, disk: 100GB}
 links: {default: {latency: {uniform: {min: 1ms, max: 10ms}}}}
 timeline:
 - {at: 32055ms, direct: {drain: n5}}

@@ -13,7 +13,7 @@ nodes:
 voters: [n1, n2, n3]
 topics:
   - {name: orders, partitions: 1, replicas: 3, size: 400MB}
-brokers: {like: nats, disk: 10GB}
+brokers: {like: nats, keeps_dead: true, disk: 10GB}
 links:
   default: {latency: {uniform: {min: 1ms, max: 10ms}}}
 timeline:

@@ -10,7 +10,7 @@ nodes: {count: 3, config: {act: on-events, recover_after: 10s}}
 voters: [n1]
 topics: |
   orders/0 1MB n1 n2 n3 wants=4
-brokers: {like: rabbitmq}
+brokers: {foreign: true}
 timeline:
   - {at: 21s, crash: n3}
   - {at: 45s, join: 1}

@@ -4,7 +4,7 @@
 format: 1
 name: load-settles-over-several-plans
 about: No plan by load undoes a recent one.
-seeds: [29, 10592]
+seeds: [29, 10592, 136]
 run: {until: 224s, quiet: 89s}
 nodes:
   count: 6
