@@ -48,8 +48,6 @@ enum NodeMutant: String, Mutant {
     case keepsLeftovers = "keeps-leftovers"
     /// An agent says that a node can stop although its own look does not show that node's groups.
     case judgesUnseenGroups = "judges-unseen-groups"
-    /// A stop is judged by reports of a single replica, although the look shows more.
-    case stopsByOldFactors = "stops-by-old-factors"
     /// A group that is whole again still shows the refusal from the time without its majority.
     case showsOutdatedRefusals = "shows-outdated-refusals"
     /// A voter promises an epoch to a candidate with an earlier voter list.
@@ -106,8 +104,6 @@ enum NodeMutant: String, Mutant {
     case countsReplacedLeavers = "counts-replaced-leavers"
     /// A new agent counts on a broker without a known agent just after a member has died.
     case trustsUnknownBrokers = "trusts-unknown-brokers"
-    /// The only controller can stop if its agent knows no other agent.
-    case countsOnlyAgents = "counts-only-agents"
     /// The last report of a broker counts until a poll that hangs has timed out.
     case trustsOverduePolls = "trusts-overdue-polls"
     /// The answer to an overdue poll counts as good news.

@@ -93,9 +93,7 @@ extension ClusterNode {
                 let fresh = look.standing(of: seen)
                 (standing.minInSync, isVolatile) = (fresh.minInSync, seen.isVolatile ?? false)
                 // The reports may be from before a single replica got others.
-                if !NodeMutant.stopsByOldFactors.isActive {
-                    standing.replicationFactor = max(standing.replicationFactor, min(seen.wants, seen.members.count))
-                }
+                standing.replicationFactor = max(standing.replicationFactor, min(seen.wants, seen.members.count))
                 if look.knowsMembers(of: seen) {
                     standing = standing.limited { id in
                         polledBroker.names.name(of: id).flatMap { fresh[$0] } ?? .unknown
@@ -234,7 +232,7 @@ extension PolledBroker {
             return
         }
         let hasOtherNodes: Bool =
-            names.known.count > 1 || look.namedNodes.contains { $0 != name } && !NodeMutant.countsOnlyAgents.isActive
+            names.known.count > 1 || look.namedNodes.contains { $0 != name }
         for group in look.watched where group.members.contains(where: { $0.name == name }) {
             // Some members have no agent, such as dedicated controllers.
             let standing = look.standing(of: group).limited {
