@@ -80,6 +80,16 @@ import Testing
         #expect(refusal(of: SavedPlan(entries: [entry(0, from: nil, to: [1])]), poll(groups)).contains("min.insync"))
     }
 
+    @Test func aPlanMayNameTheOnlyDirectoryOfABroker() throws {
+        var moved = entry(0, from: [1, 2], to: [1, 3])
+        moved.disks = [DiskName(node: "1", path: "/data"), DiskName(node: "3", path: "/data")]
+        moved.formerDisks = [DiskName(node: "1", path: "/data"), DiskName(node: "2", path: "/data")]
+        let plan = SavedPlan(entries: [moved])
+        #expect(refusal(of: plan, poll([group(0, on: [1, 2])])) == "")
+        let back = run(.apply(try #require(plan.rollback)), poll([group(0, on: [1, 3])]))
+        #expect(back.preflight.findings.isEmpty && back.moves.map(\.add) == [["2"]])
+    }
+
     @Test func aBrokerThatKeepsReplicasIsNotCordoned() {
         let plan: SavedPlan = SavedPlan(entries: [entry(0, from: [1, 3], to: [1, 4])], cordons: ["3"])
         #expect(run(.apply(plan), poll([group(0, on: [1, 3])])).operation.cordoned == ["3"])

@@ -13,8 +13,12 @@ extension SavedPlan {
         plan.drains += cordons.filter { !running.contains($0) }
         // A plan of which nothing exists may be for another cluster.
         let isOwn = cluster != nil || entries.contains { look.place(of: $0.partition) != nil }
+        // Kafka's tool names a directory also where there is no other.
+        let single = Set(poll.brokers.filter { $0.rules != nil && $0.rules?.disks == nil }.map(\.name))
+            .subtracting(look.heading.late ?? [])
         plan.entries = []
         for var entry in entries {
+            entry.disks.removeAll { single.contains($0.node) }
             let group = look.group(of: entry.partition)
             if let group, entry.former == nil, entry.fits(group) { entry.former = group.formerList }
             if group == nil, entry.former != nil, isOwn {
