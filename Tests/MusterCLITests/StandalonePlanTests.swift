@@ -115,6 +115,18 @@ import Testing
         return nil
     }
 
+    @Test func aRebalanceElectsThePreferredLeadersThatItLeavesInPlace() {
+        let even = (0..<5).map { group($0, on: [$0 + 1, ($0 + 1) % 5 + 1]) }
+        var idle = even
+        idle[1].leader = "3"
+        let planned = run(.rebalance, poll(idle))
+        #expect(planned.moves.map { "\($0.partition) \($0.leaderAfter ?? "")" } == ["orders/1 2"])
+        #expect(run(.apply(planned.savedPlan(cordons: [])), poll(idle)).moves == planned.moves)
+        #expect(outcome(of: .rebalance, poll(idle), then: poll(even)) == .done)
+        #expect(outcome(of: .rebalance, poll(idle), then: poll(idle)) == nil)
+        #expect(run(.rebalance, poll(even)).moves.isEmpty)
+    }
+
     @Test func aSavedDrainFailsIfItsBrokerIsNotEmpty() {
         let plan = SavedPlan(entries: [entry(0, from: [1, 3], to: [1, 4])], cordons: ["3"])
         let (before, after, newer) = (group(0, on: [1, 3]), group(0, on: [1, 4]), group(1, on: [3, 2]))

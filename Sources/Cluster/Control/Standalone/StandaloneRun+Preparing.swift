@@ -18,6 +18,7 @@ extension StandaloneRun {
         survey()
         _ = coordinator.situation.advance(to: now)
         let own = operation.resize?.isValid == false ? [] : plan(maximumBytes: maximumBytes, at: now)
+        planElections()
         var present = snapshot
         present.plan = ClusterSnapshot.Plan(moves: moves, disks: diskPlans)
         preflight = OperationTrial(operation: operation, cluster: present).preflight

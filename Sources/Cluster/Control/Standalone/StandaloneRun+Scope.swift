@@ -68,16 +68,43 @@ extension StandaloneRun {
     var unelected: [Look.Group] {
         guard phase != .cancelling else { return [] }
         let checksAll: Bool = isResumed && !StandaloneMutant.forgetsElections.isActive
-        let excluded: [String] = coordinator.configuration.unbalancedPatterns
         return look.groups.filter { group in
-            guard group.leader != group.prefers, group.becomes == nil, let name = group.prefers,
-                !emptied.contains(name), cluster[name]?.isPresent == true
-            else { return false }
+            guard isLedByOther(group) else { return false }
             if changed.contains(group.partition) { return true }
-            return checksAll && group.member(name)?.lag == 0
-                && cluster.table.row(of: group.partition)?.replicationFactor != 0
-                && (excluded.isEmpty || !TopicPatterns(excluded).select(group.partition.topic))
+            return (checksAll || phase == .running && elections.contains(group.partition)) && mayElect(in: group)
         }
+    }
+
+    /// Whether the preferred leader runs and stays, but does not lead.
+    private func isLedByOther(_ group: Look.Group) -> Bool {
+        guard group.leader != group.prefers, group.becomes == nil, let name = group.prefers else { return false }
+        return !emptied.contains(name) && cluster[name]?.isPresent == true
+    }
+
+    /// Whether the preferred leader is in sync, and the partition is not excluded.
+    private func mayElect(in group: Look.Group) -> Bool {
+        let excluded = coordinator.configuration.unbalancedPatterns
+        return group.prefers.flatMap(group.member)?.lag == 0
+            && cluster.table.row(of: group.partition)?.replicationFactor != 0
+            && (excluded.isEmpty || !TopicPatterns(excluded).select(group.partition.topic))
+    }
+
+    /// Adds the elections without which the leaders would not be as planned: a plan takes the preferred ones for granted.
+    ///
+    /// - Complexity: O(replicas + moves × log moves)
+    mutating func planElections() {
+        let planned = Set(moves.map(\.partition))
+        let idle = look.groups.filter { group in
+            (operation == .rebalance || operation.plan?[group.partition] != nil) && !planned.contains(group.partition)
+                && isLedByOther(group) && mayElect(in: group) && group.members.allSatisfy { $0.lag == 0 }
+        }
+        elections = Set(idle.map(\.partition))
+        moves += idle.map { group in
+            Move(
+                partition: group.partition, class: .leader, add: [], remove: [], leaderBefore: group.leader,
+                leaderAfter: group.prefers, bytes: group.bytes, reasons: [])
+        }
+        moves.sort { $0.partition < $1.partition }
     }
 
     /// The step that lets a preferred leader lead; nil if that is not possible now.

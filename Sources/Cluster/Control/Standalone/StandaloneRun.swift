@@ -68,6 +68,8 @@ package struct StandaloneRun {
     var changed: Set<PartitionID> = []
     /// The reassignments that a killed rebalance has left. Never iterated.
     var inherited: Set<PartitionID> = []
+    /// The partitions that keep their lists, and only need their preferred leaders elected. Never iterated.
+    var elections: Set<PartitionID> = []
     /// Whether an earlier run was killed.
     private(set) var isResumed: Bool = false
     /// The steps that the brokers should take, in the order of their partitions.
