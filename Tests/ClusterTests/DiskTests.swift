@@ -8,10 +8,13 @@ import Testing
     private static let pace: @Sendable () -> DiskPace = { DiskPace(limit: 0) { _ in 0 } }
 
     /// A broker whose disks have only these replicas.
-    private func layout(capacities: [UInt64], replicas: [(bytes: UInt64, disk: Int)]) -> DiskLayout {
+    private func layout(
+        capacities: [UInt64], replicas: [(bytes: UInt64, disk: Int)], topic: (Int) -> String = { _ in "t" },
+        draining: [String] = []
+    ) -> DiskLayout {
         let groups = replicas.enumerated().map { index, replica in
             var group = Look.Group(
-                PartitionID(topic: "t", index: index), wants: 1, leader: "1",
+                PartitionID(topic: topic(index), index: index), wants: 1, leader: "1",
                 members: [Look.Member(name: "1", lag: 0, disk: UInt8(replica.disk))])
             group.bytes = replica.bytes
             return group
@@ -21,7 +24,8 @@ import Testing
             return BrokerDisks.Disk(path: "\(disk)", capacity: capacity, free: capacity - used)
         }
         let look = Look(Look.Heading(node: "1"), groups: groups)
-        return DiskLayout.all(of: [("1", BrokerDisks(disks))], in: look, draining: [])[0]
+        let names = draining.map { DiskName(node: "1", path: $0) }
+        return DiskLayout.all(of: [("1", BrokerDisks(disks))], in: look, draining: names)[0]
     }
 
     /// - Parameter largest: the size of the largest replica, in thousandths of the smallest disk.
@@ -72,6 +76,34 @@ import Testing
         let after = layout(capacities: capacities, replicas: replicas)
         #expect(after.disks.allSatisfy { !$0.isOverfull })
         #expect(balanced(after).moves.isEmpty)
+    }
+
+    /// By disk: how many partitions of a topic the moves bring.
+    private func arrivals(of topic: String, in planner: DiskPlanner) -> [Int] {
+        planner.disks.map { disk in planner.moves.count { $0.partition.topic == topic && $0.target == disk.path } }
+    }
+
+    @Test(arguments: [(0, [600, 40, 30]), (1_000_000, [50, 40, 30])] as [(UInt64, [UInt64])])
+    func aYoungTopicIsSpreadOverTheDisks(bytes: UInt64, megabytes: [UInt64]) {
+        let capacities = [UInt64](repeating: 1_000_000_000, count: 4)
+        let old = megabytes.enumerated().map { (bytes: $1 * 1_000_000, disk: $0) }
+        var arriving = DiskPlanner(layout(capacities: capacities.dropLast(), replicas: old), pace: Self.pace())
+        arriving.add((0..<12).map { (PartitionID(topic: "young", index: $0), bytes) })
+        #expect(arrivals(of: "young", in: arriving) == [4, 4, 4])
+
+        let all = old + (0..<12).map { _ in (bytes, 3) }
+        let drained = layout(capacities: capacities, replicas: all, topic: { $0 < 3 ? "old" : "young" }, draining: ["3"])
+        var leaving = DiskPlanner(drained, pace: Self.pace())
+        leaving.evacuate { _ in false }
+        #expect(arrivals(of: "young", in: leaving) == [4, 4, 4, 0])
+    }
+
+    @Test func aNewDiskGetsItsPartOfEachTopic() {
+        let replicas = (0..<60).map { (bytes: $0 < 12 ? 40_000_000 : 15_000_000 as UInt64, disk: $0 % 2) }
+        let capacities = [UInt64](repeating: 1_000_000_000, count: 3)
+        let planner = balanced(layout(capacities: capacities, replicas: replicas) { $0 < 12 ? "large" : "small" })
+        #expect(!planner.isUneven)
+        #expect(arrivals(of: "large", in: planner) == [0, 0, 4])
     }
 
     @Test func thirtyDisksSurviveTheWire() throws {

@@ -12,13 +12,15 @@ struct DiskChoice {
     }
 
     private let published: (MemberID) -> [DiskUse]?
+    private let table: ReplicaTable
     /// Never iterated.
     private var disks: [MemberID: [DiskUse]] = [:]
+    private var spreads: [MemberID: TopicSpread] = [:]
     private var paths: [Arrival: String] = [:]
 
     /// - Parameter published: the disks of a member; nil if it has only one.
     init(among steps: [ReplicaStep], in table: ReplicaTable, published: @escaping (MemberID) -> [DiskUse]?) {
-        self.published = published
+        (self.published, self.table) = (published, table)
         for step in steps.sorted(by: { $0.partition < $1.partition }) {
             guard case .addLearner(let receiver) = step.action, let row = table.row(of: step.partition),
                 row.place(of: receiver) == nil
@@ -55,9 +57,13 @@ struct DiskChoice {
     private mutating func path(for arrival: Arrival, bytes: UInt64) -> String? {
         if let path = paths[arrival] { return path }
         guard var list = disks[arrival.receiver] ?? published(arrival.receiver) else { return nil }
+        var spread = spreads.removeValue(forKey: arrival.receiver) ?? TopicSpread(among: list.count)
+        spread.include(arrival.partition.topic, of: arrival.receiver, in: table)
         // The partition may have grown since its move started.
         let index: Int? =
-            list.take(bytes) ?? list.indices.filter { list[$0].state == .open }.max { list[$0].spare < list[$1].spare }
+            spread.place(arrival.partition, bytes: bytes, on: &list)
+            ?? list.indices.filter { list[$0].state == .open }.max { list[$0].spare < list[$1].spare }
+        spreads[arrival.receiver] = spread
         (disks[arrival.receiver], paths[arrival]) = (list, index.map { list[$0].path })
         return paths[arrival]
     }

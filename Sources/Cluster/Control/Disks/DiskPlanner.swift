@@ -21,6 +21,13 @@ struct DiskPlanner {
         var origin: Int
     }
 
+    /// The replicas of one disk that are worth a move, each list with the smallest first.
+    private struct Items {
+        /// Those of which the disk has more than its part of their topics. They go first.
+        var crowded: [Item] = []
+        var others: [Item] = []
+    }
+
     /// Disks are balanced if one is further than this from their mean, and then to the narrower limit. In thousandths of
     /// its capacity.
     private static let tolerance: UInt64 = 50
@@ -62,8 +69,9 @@ struct DiskPlanner {
 
     /// Places replicas that come from other brokers, the largest first.
     mutating func add(_ arrivals: [(partition: PartitionID, bytes: UInt64)]) {
+        var spread = TopicSpread(layout, without: planned.contains)
         for (partition, bytes) in arrivals.sorted(by: { ($1.bytes, $0.partition) < ($0.bytes, $1.partition) }) {
-            guard let disk = disks.take(bytes) else { continue }
+            guard let disk = spread.place(partition, bytes: bytes, on: &disks) else { continue }
             moves.append(DiskMove(partition: partition, source: nil, target: disks[disk].path, bytes: bytes))
         }
     }
@@ -78,6 +86,7 @@ struct DiskPlanner {
         let leaving: [DiskLayout.Replica] = layout.replicas.filter { replica in
             (disks[replica.disk].state == .draining || isMisplaced(replica)) && !planned.contains(replica.partition)
         }
+        var spread = leaving.isEmpty ? TopicSpread(among: 0) : TopicSpread(layout, without: planned.contains)
         for replica in leaving.sorted(by: { ($1.bytes, $0.partition) < ($0.bytes, $1.partition) }) {
             let isDrained: Bool = disks[replica.disk].state == .draining
             guard isDrained || isMisplaced(replica) else { continue }
@@ -86,7 +95,7 @@ struct DiskPlanner {
             let isFatal: Bool = !isDrained && disks[replica.disk].used > disks[replica.disk].capacity / 100 * 97
             guard isDrained || isFatal || replica.missing > replica.bytes / 2 else { continue }
             guard canMove, !isFatal, !isPinned(replica.partition), pace.permits(replica, in: layout),
-                let target = disks.take(cost)
+                let target = spread.place(replica.partition, bytes: cost, on: &disks)
             else {
                 if isDrained || isFatal { stranded.append(replica.partition) }
                 continue
@@ -135,7 +144,7 @@ struct DiskPlanner {
     /// - Complexity: O(replicas × log replicas), and O(disks² × log replicas) for each move
     mutating func balance(isPinned: (PartitionID) -> Bool) {
         guard canMove, isUneven else { return }
-        var held: [[Item]] = movableItems(isPinned: isPinned)
+        var held: [Items] = movableItems(isPinned: isPinned)
         let (open, fair): ([Int], [UInt64]) = (open, fairShares)
         // Never iterated.
         var places: [PartitionID: Int] = [:]
@@ -145,8 +154,7 @@ struct DiskPlanner {
             }
             for (rank, source) in order.enumerated() {
                 for target in order[(rank + 1)...].reversed() {
-                    guard let index = choice(among: held[source], from: source, to: target, fair) else { continue }
-                    let item: Item = held[source].remove(at: index)
+                    guard let item = take(from: &held[source], of: source, for: target, fair) else { continue }
                     disks[source].used -= min(disks[source].used, item.bytes)
                     disks[target].used += item.bytes
                     let step: DiskMove = move(item.partition, bytes: item.bytes, from: item.origin, to: target)
@@ -156,7 +164,8 @@ struct DiskPlanner {
                         places[item.partition] = moves.count
                         moves.append(step)
                     }
-                    held[target].insert(item, at: held[target].partitioningIndex { $0.bytes > item.bytes })
+                    let place = held[target].others.partitioningIndex { $0.bytes > item.bytes }
+                    held[target].others.insert(item, at: place)
                     continue search
                 }
             }
@@ -186,10 +195,10 @@ struct DiskPlanner {
         moves.removeAll { needless.contains($0.partition) }
     }
 
-    /// By disk: the replicas that are worth a move, the smallest first.
-    private func movableItems(isPinned: (PartitionID) -> Bool) -> [[Item]] {
+    /// By disk.
+    private func movableItems(isPinned: (PartitionID) -> Bool) -> [Items] {
         var held: [[Item]] = disks.map { _ in [] }
-        for replica in layout.replicas where replica.bytes > disks[replica.disk].capacity / 100_000 {
+        for replica in layout.replicas where !disks[replica.disk].isNegligible(replica.bytes) {
             guard replica.missing == 0, disks[replica.disk].state != .cordoned, !planned.contains(replica.partition),
                 !isPinned(replica.partition), pace.permits(replica, in: layout)
             else { continue }
@@ -197,11 +206,37 @@ struct DiskPlanner {
             held[layout.volumes[replica.disk]].append(
                 Item(partition: replica.partition, bytes: replica.bytes, cost: cost, origin: replica.disk))
         }
-        return held.map { $0.sorted { ($0.bytes, $0.partition) < ($1.bytes, $1.partition) } }
+        let spread = TopicSpread(layout, without: planned.contains)
+        return held.enumerated().map { disk, all in
+            // Never iterated.
+            var taken: [String: Int] = [:]
+            var items = Items()
+            for item in all.sorted(by: { ($1.bytes, $1.partition) < ($0.bytes, $0.partition) }) {
+                let topic = item.partition.topic
+                taken[topic, default: 0] += 1
+                let isCrowded = taken[topic, default: 0] <= spread.surplus(of: topic, on: disk, among: disks)
+                if isCrowded { items.crowded.append(item) } else { items.others.append(item) }
+            }
+            return Items(crowded: items.crowded.reversed(), others: items.others.reversed())
+        }
     }
 
-    /// The index of the replica that should go from one disk to another; nil if none helps.
-    private func choice(among items: [Item], from source: Int, to target: Int, _ fair: [UInt64]) -> Int? {
+    /// Removes the replica that should go from one disk to another; nil if none helps.
+    private func take(from items: inout Items, of source: Int, for target: Int, _ fair: [UInt64]) -> Item? {
+        let crowded = choice(among: items.crowded, from: source, to: target, fair)
+        if let crowded, !crowded.isTooLarge { return items.crowded.remove(at: crowded.index) }
+        if let other = choice(among: items.others, from: source, to: target, fair),
+            crowded.map({ items.others[other.index].bytes < items.crowded[$0.index].bytes }) ?? true
+        {
+            return items.others.remove(at: other.index)
+        }
+        return crowded.map { items.crowded.remove(at: $0.index) }
+    }
+
+    /// The one of some replicas that helps most, and whether it has more bytes than are needed.
+    private func choice(among items: [Item], from source: Int, to target: Int, _ fair: [UInt64])
+        -> (index: Int, isTooLarge: Bool)?
+    {
         typealias Surplus = (bytes: Int, allowed: Int)
         let (from, to): (Surplus, Surplus) = (
             surplus(of: source, fair, limit: Self.aim), surplus(of: target, fair, limit: Self.aim)
@@ -221,9 +256,11 @@ struct DiskPlanner {
             return excess(after: bytes) == 0 || excess(after: 0) - excess(after: bytes) > bytes / 8
         }
         let larger: Int = items.partitioningIndex { Int($0.bytes) > wanted }
-        guard let smaller = (0..<larger).suffix(16).last(where: helps) else { return helps(larger) ? larger : nil }
+        guard let smaller = (0..<larger).suffix(16).last(where: helps) else {
+            return helps(larger) ? (larger, true) : nil
+        }
         // One move that is slightly too large is better than many small ones.
-        return helps(larger) && Int(items[larger].bytes) <= wanted + to.allowed / 16 ? larger : smaller
+        return (helps(larger) && Int(items[larger].bytes) <= wanted + to.allowed / 16 ? larger : smaller, false)
     }
 }
 

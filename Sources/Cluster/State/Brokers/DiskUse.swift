@@ -46,17 +46,28 @@ package struct DiskUse: Hashable, Codable, Sendable {
 
     var isOverfull: Bool { used > ceiling }
 
+    /// Whether a replica is too small to matter for how full it is.
+    func isNegligible(_ bytes: UInt64) -> Bool { bytes <= capacity / 100_000 }
+
     /// The millionths of its capacity that some bytes take.
     func share(of bytes: UInt64) -> UInt64 { bytes.scaled(by: 100 * Self.percent, over: capacity) }
 }
 
 extension [DiskUse] {
-    /// Gives a replica the disk that is least full with it. Returns its index; nil if it fits on none.
-    mutating func take(_ bytes: UInt64) -> Int? {
-        let fitting: [Int] = indices.filter { self[$0].spare >= Swift.max(1, bytes) }
-        let index: Int? = fitting.min {
-            self[$0].share(of: self[$0].used + bytes) < self[$1].share(of: self[$1].used + bytes)
+    /// Gives a replica a disk. Returns its index; nil if it fits on none.
+    ///
+    /// A topic's partitions grow together. So of the disks that are about the least full with it, it gets the one with
+    /// the fewest of them for its size.
+    ///
+    /// - Parameter siblings: by disk, the replicas of the same topic; empty if only the bytes count.
+    mutating func take(_ bytes: UInt64, beside siblings: [Int] = []) -> Int? {
+        let fitting = enumerated().filter { $1.spare >= Swift.max(1, bytes) }.map { index, disk in
+            let count = index < siblings.count ? UInt64(siblings[index]) : 0
+            return (index: index, crowding: disk.share(of: count << 30), share: disk.share(of: disk.used + bytes))
         }
+        let least = fitting.map(\.share).min() ?? 0
+        let index = fitting.filter { $0.share - least <= 3 * DiskUse.percent || self[$0.index].isNegligible(bytes) }
+            .min { ($0.crowding, $0.share) < ($1.crowding, $1.share) }?.index
         if let index { self[index].used += bytes }
         return index
     }
