@@ -97,8 +97,9 @@ struct Diagnoser: BrokerEvidence {
         if node.presence == .gone || node.presence == .brokerLost {
             replica.condition = .unreached
         } else if let since = replica.missingSince, node.hasReported, replica.condition != .inSync {
+            let delay = node.isRebuildingDisk ? configuration.stabilize : configuration.lossDelay(of: role)
             let stages =
-                [(since + configuration.stabilize, .unreached), (since + configuration.lossDelay(of: role), .failed)]
+                [(since + configuration.stabilize, .unreached), (since + delay, .failed)]
                 as [(at: Instant, condition: ReplicaCondition)]
             for stage in stages where stage.at <= now { replica.condition = max(replica.condition, stage.condition) }
             partition.recheckAt = Instant.earlier(partition.recheckAt, stages.map(\.at).filter { $0 > now }.min())

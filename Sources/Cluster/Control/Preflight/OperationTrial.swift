@@ -157,7 +157,10 @@ package struct OperationTrial: Sendable {
     }
 
     private var objectionToRebalance: Reason? {
-        if let entry = cluster.members.first(where: \.hasFailedDisk), !StandaloneMutant.promisesWaitingMoves.isActive {
+        let damaged = cluster.members.first { entry in
+            entry.hasFailedDisk && allPartitions.contains { $0[entry.id]?.missingSince != nil }
+        }
+        if let entry = damaged, !StandaloneMutant.promisesWaitingMoves.isActive {
             return ObjectionCode.cannotPlan.reason(failedDisk(of: entry.name))
         }
         if let text = absence(among: allPartitions) { return ObjectionCode.nodeDown.reason(text) }

@@ -192,7 +192,9 @@ struct PolledCluster {
             guard let broker = listed[place], let rules = broker.rules else { continue }
             let known: DiskFacts? = nodes[place].entry.attributes?.facts.disks
             var disks: DiskFacts? = layout(of: broker.name).map {
-                DiskFacts(list: $0.disks, evicted: nodes[place].evicted, isUnsafe: $0.report.hazard != nil)
+                DiskFacts(
+                    list: $0.disks, evicted: nodes[place].evicted, isUnsafe: $0.report.hazard != nil,
+                    isRebuilding: $0.isRebuilding)
             }
             disks?.steady(by: known)
             let bytes: UInt64 = layout(of: broker.name)?.heldBytes(in: table) ?? held[place]

@@ -3,7 +3,8 @@ import Placement
 /// The facts as labels, which have to fit into a node's attributes. Numbers are hexadecimal, and end with a comma.
 ///
 /// The summary has: the work · the moves · their bytes in KiB · for each disk, the first letter of its metadata log, or a
-/// dash. Where that is missing, any disk may hold the log · flags, 1: moves are unsafe; 2: replicas have moved.
+/// dash. Where that is missing, any disk may hold the log · flags, 1: moves are unsafe; 2: replicas have moved;
+/// 4: a failed disk is being drained.
 ///
 /// A label of the list has the index of its first disk, and for each disk: its state · its capacity in KiB, unless that
 /// is the same as before · its use in 65,536ths · how many scalars its path shares with the one before · how many
@@ -42,7 +43,7 @@ extension DiskFacts {
 
     /// The most important first.
     var labels: [NodeAttributes.Tag] {
-        let flags: UInt64 = (isUnsafe ? 1 : 0) | (hasMoved ? 2 : 0)
+        let flags: UInt64 = (isUnsafe ? 1 : 0) | (hasMoved ? 2 : 0) | (isRebuilding ? 4 : 0)
         let logs = list.prefix(Self.mostListed).map { $0.metadata?.rawValue.prefix(1) ?? "-" }.joined()
         var values: [(key: Key, text: String)] = [
             (.summary, "\(work.rawValue)," + Self.text([moves, bytes >> 10]) + "\(logs)," + Self.text([flags]))
@@ -82,7 +83,7 @@ extension DiskFacts {
             bytes: (reader.number() ?? 0) << 10)
         var logs = reader.word()[...]
         let flags = reader.number() ?? 0
-        (isUnsafe, hasMoved) = (flags & 1 != 0, flags & 2 != 0)
+        (isUnsafe, hasMoved, isRebuilding) = (flags & 1 != 0, flags & 2 != 0, flags & 4 != 0)
         for label in labels {
             reader = Reader(rest: label.value.unicodeScalars[...])
             switch Key(rawValue: label.key) {

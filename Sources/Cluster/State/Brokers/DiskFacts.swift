@@ -34,6 +34,8 @@ package struct DiskFacts: Hashable, Codable, Sendable {
     var isUnsafe: Bool = false
     /// Whether the last plan has moved replicas between them. Agents do not roll that back.
     var hasMoved: Bool = false
+    /// Whether a failed disk is being drained, so that its replicas are lost now.
+    var isRebuilding: Bool = false
 
     var hasFailed: Bool { work == .resting }
 
