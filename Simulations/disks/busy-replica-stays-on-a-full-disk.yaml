@@ -16,6 +16,8 @@ brokers:
   bandwidth: 100MB/s
   disks: {sizes: [1GB, 4GB], weights: [1, 0]}
 expect:
-  always: [no-harm]
+  always: [no-harm, green-is-true]
+  eventually:
+    - {reports: disk-nearly-full, about: /d1, within: 10s, after: 30s}
   measure:
     disk_moves: "== 0"

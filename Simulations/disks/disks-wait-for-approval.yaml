@@ -14,7 +14,7 @@ brokers:
   like: kafka
   spread: true
   bandwidth: 100MB/s
-  disks: {sizes: [1GB, 1GB, 1GB], weights: [9, 4, 1]}
+  disks: {sizes: [1100MB, 1100MB, 1100MB], weights: [9, 4, 1]}
 expect:
   measure:
     disk_moves: "== 0"

@@ -122,6 +122,21 @@ tests:
               summary: Muster agent n2 in c reports the warning unknown-key
               runbook: "config/manual/monitoring.md#musterwarning"
 
+  - name: Disks
+    interval: 1m
+    input_series:
+      - {series: 'muster_warnings{cluster="c", member="n1", instance="a", rule="disk-nearly-full"}', values: 1x40}
+      - {series: 'muster_warnings{cluster="c", member="n2", instance="b", rule="disk-nearly-full"}', values: 1x40}
+    alert_rule_test:
+      - {eval_time: 20m, alertname: MusterWarning, exp_alerts: []}
+      - eval_time: 3m
+        alertname: MusterDiskInDanger
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: c, rule: disk-nearly-full}
+            exp_annotations:
+              summary: "A disk in c is nearly full or has failed (disk-nearly-full): see 'muster status'"
+              runbook: "config/manual/monitoring.md#musterdiskindanger"
+
   - name: Certificates
     interval: 1m
     input_series:

@@ -80,6 +80,14 @@ groups:
           summary: "Under-replicated partitions in {{ $labels.cluster }}: {{ $value }}"
           runbook: "config/manual/monitoring.md#musterpartitionsunderreplicated"
 
+      - alert: MusterDiskInDanger
+        expr: max by (cluster, rule) (muster_warnings{rule=~"disk-nearly-full|disk-failed"}) > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "A disk in {{ $labels.cluster }} is nearly full or has failed ({{ $labels.rule }}): see 'muster status'"
+          runbook: "config/manual/monitoring.md#musterdiskindanger"
+
       - alert: MusterNobodyCoordinates
         expr: |
           sum by (cluster) (muster_coordinator) == 0
@@ -128,7 +136,7 @@ groups:
           runbook: "config/manual/monitoring.md#mustercertificateexpiring"
 
       - alert: MusterWarning
-        expr: max by (cluster, member, rule) (muster_warnings{rule!~"shutdown-scheduled|certificate-expiry"}) > 0
+        expr: max by (cluster, member, rule) (muster_warnings{rule!~"shutdown-scheduled|certificate-expiry|disk-nearly-full|disk-failed"}) > 0
         for: 10m
         labels: {severity: warning}
         annotations:

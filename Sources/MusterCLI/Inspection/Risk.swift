@@ -69,7 +69,7 @@ struct Risk: Encodable, Equatable {
     }
 
     /// The shares of a disk's usable space from which it counts as filling, and as full.
-    static let (filling, full) = (0.85, 0.95)
+    static let (filling, full) = (0.85, Double(BrokerRules.Room.nearlyFullPercent) / 100)
 
     /// All risks of a cluster, the worst first.
     ///
@@ -151,23 +151,23 @@ struct Risk: Encodable, Equatable {
             let subject = (found.count == 1 ? "node " : "nodes ") + names.listed(most: 5)
             risks.append(Risk(rule, "\(fault): \(subject). \(advice)", nodes: found.map(\.name)))
         }
-        func fullness(in range: Range<Double>) -> (InspectedCluster.Node) -> String? {
+        func fullness(_ isMeant: @escaping (BrokerRules.Room) -> Bool) -> (InspectedCluster.Node) -> String? {
             { node in
                 if let disks = node.disks {
-                    let found: [String] = disks.list.filter { range.contains($0.share) }.map {
+                    let found: [String] = disks.list.filter { $0.room.map(isMeant) ?? false }.map {
                         "\(Units.bytes($0.capacity - $0.used)) left on \($0.path)"
                     }
                     return found.isEmpty ? nil : found.listed(most: 3)
                 }
-                guard let room = node.rules.room, let share = room.usedShare, range.contains(share) else { return nil }
+                guard let room = node.rules.room, isMeant(room) else { return nil }
                 return "\(Units.bytes(room.left)) left"
             }
         }
         add(.alarm, "the broker has an alarm", "Clear its cause") {
             $0.rules.alarms.isEmpty ? nil : $0.rules.alarms.listed(most: 3)
         }
-        add(.diskFull, "disks are \(Int(full * 100)) % full or more", "Free space now", fullness(in: full..<2))
-        add(.diskFilling, "disks are \(Int(filling * 100)) % full or more", "Add space", fullness(in: filling..<full))
+        add(.diskFull, "disks are \(Int(full * 100)) % full or more", "Free space now", fullness(\.isNearlyFull))
+        add(.diskFilling, "disks are \(Int(filling * 100)) % full or more", "Add space", fullness { !$0.isNearlyFull && $0.usedShare ?? 0 >= filling })
         let canRebuild: Bool = cluster.nodes.contains { $0.disks?.list.contains { $0.state == "failed" } ?? false }
         let rebuild: String = canRebuild ? ". 'muster drain NODE --disk PATH' rebuilds their replicas" : ""
         add(.failedDisk, "disks have failed", "Replace them, and restart the broker" + rebuild) { node in
@@ -206,10 +206,7 @@ extension BrokerRules.Room {
     /// Whether the broker has told the free space, if not the size.
     var isKnown: Bool { capacity > 0 || free > 0 }
 
-    /// The bytes that can be written before the broker's own limit strikes.
-    var left: UInt64 { free - min(free, reserve) }
-
-    /// How much of the space below that limit is used, from 0 to 1; nil if the size is not known.
+    /// How much of the space below the broker's own limit is used, from 0 to 1; nil if the size is not known.
     var usedShare: Double? {
         guard capacity > 0 else { return nil }
         return left == 0 ? 1 : 1 - Double(left) / Double(capacity - reserve)

@@ -118,8 +118,8 @@ extension Engine {
         )
     }
 
-    /// Whether a broker refuses the connections of its adapter, has an alarm or a failed disk, is only partly seen, or has
-    /// left its cluster.
+    /// Whether a broker refuses the connections of its adapter, has an alarm, a failed or a full disk, is only partly
+    /// seen, or has left its cluster.
     private func isUnwell(_ node: Int) -> Bool {
         guard scenario.brokers.areForeign, hasBroker(node), hosts[node].isUp, hosts[node].pausedUntil <= now else {
             return false
@@ -132,6 +132,7 @@ extension Engine {
         // Only other agents can tell one that its broker's cluster is not theirs.
         if faults.contains(.otherCluster), nodes[node].membership.presentCount > 1 { return true }
         return !hosts[node].isBrokerUp || faults.contains { [.alarm, .diskFails, .partlySeen].contains($0) }
+            || brokers.disks(of: node)?.list.contains { $0.freeShare < 0.04 } == true
     }
 
     /// Whether the brokers say that a group lacks its leader or a replica in sync.

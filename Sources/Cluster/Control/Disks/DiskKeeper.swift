@@ -11,7 +11,8 @@ struct DiskKeeper: Codable {
         var permission: DiskMover.Permission
         /// Whether an operator has approved balancing.
         var isApproved: Bool = false
-        /// For how long disks must be uneven to be balanced without approval; nil if they never are.
+        /// For how long disks must be uneven to be balanced without approval; nil if only those are that have
+        /// one which is about to fill.
         var patience: Nanoseconds?
         /// Whether no replica moves between nodes.
         var isQuiet: Bool
@@ -166,8 +167,8 @@ struct DiskKeeper: Codable {
 
     private func mayBalance(_ cluster: Circumstances, at now: Instant) -> Bool {
         guard cluster.permission == .start, cluster.isQuiet || isUrgent else { return false }
-        if cluster.isApproved || DiskMutant.balancesDisksUnasked.isActive { return true }
-        return cluster.patience.map { isUrgent || now - (unevenSince ?? now) >= $0 } ?? false
+        if isUrgent || cluster.isApproved || DiskMutant.balancesDisksUnasked.isActive { return true }
+        return cluster.patience.map { now - (unevenSince ?? now) >= $0 } ?? false
     }
 
     private mutating func describe(_ layout: DiskLayout, isUneven: Bool, isSettled: Bool, mayStart: Bool) {

@@ -174,10 +174,7 @@ extension ClusterNode {
         (facts.unmoved, facts.throttles) = (polledBroker.unmoved?.text, look.heading.throttles)
         facts.unsafeMoves = look.heading.unsafeMoves
         if everybodyReads(version: ProtocolVersion.acceptance) { facts.onlyCopies = polledBroker.unmoved?.onlyCopies }
-        var complaints = polledBroker.complaints
-        if !complaints.isEmpty {
-            complaints = complaints.compactMap { [version = reportVersion] in $0.readable(inVersion: version) }
-        }
+        let complaints = readable(polledBroker.complaints)
         describeItself(at: now) { [domain] attributes in
             (attributes.brokerName, attributes.isBrokerDrained) = (look.heading.node, look.heading.isDrained)
             (attributes.facts, attributes.domain) = (facts, domain)

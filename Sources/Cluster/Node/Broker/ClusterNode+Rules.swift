@@ -9,8 +9,14 @@ extension ClusterNode {
         defer { if isRecorded { record(effects) } }
         beginInput(at: now, effects)
         let facts = takeFacts(from: rules, at: now)
-        describeItself(at: now) { ($0.facts, $0.troubles.complaints) = (facts, rules.complaints) }
+        let complaints = readable(rules.complaints)
+        describeItself(at: now) { ($0.facts, $0.troubles.complaints) = (facts, complaints) }
         endInput(at: now, into: &effects)
+    }
+
+    /// The complaints as every member can read them.
+    func readable(_ complaints: [BrokerComplaint]) -> [BrokerComplaint] {
+        complaints.compactMap { $0.readable(inVersion: reportVersion) }
     }
 
     /// The node's failure domains: those of its settings, or else its broker's rack.

@@ -6,6 +6,7 @@ package struct BrokerComplaint: Hashable, Codable, Sendable {
     package enum Kind: String, CaseIterable, Codable, RuleCode {
         case alarm = "broker-alarm"
         case failedDisk = "disk-failed"
+        case fullDisk = "disk-nearly-full"
         /// The adapter knows of something that it cannot see.
         case unseen = "not-seen"
         /// A group that Muster only watches takes no writes.
@@ -25,14 +26,14 @@ package struct BrokerComplaint: Hashable, Codable, Sendable {
         var isAboutGroup: Bool {
             switch self {
             case .watchedGroupShort, .watchedGroupBehind: true
-            case .alarm, .failedDisk, .unseen, .watchedGroup, .otherCluster, .overduePoll, .lateBroker: false
+            case .alarm, .failedDisk, .fullDisk, .unseen, .watchedGroup, .otherCluster, .overduePoll, .lateBroker: false
             }
         }
 
         /// Whether no waiting ends it.
         var needsOperator: Bool {
             switch self {
-            case .alarm, .failedDisk, .unseen, .watchedGroupShort, .otherCluster: true
+            case .alarm, .failedDisk, .fullDisk, .unseen, .watchedGroupShort, .otherCluster: true
             case .watchedGroup, .watchedGroupBehind, .overduePoll, .lateBroker: false
             }
         }
@@ -60,6 +61,7 @@ package struct BrokerComplaint: Hashable, Codable, Sendable {
 
     /// The same for members with an earlier protocol, which would take what they do not know for a tag.
     func readable(inVersion version: Int) -> BrokerComplaint? {
+        if kind == .fullDisk, version < ProtocolVersion.acceptance { return nil }
         if kind == .lateBroker, version < ProtocolVersion.progress {
             return BrokerComplaint(.unseen, text: "the slow broker \(text)")
         }
@@ -76,7 +78,7 @@ package struct BrokerComplaint: Hashable, Codable, Sendable {
         case .alarm: remedy == nil
         case .failedDisk: true
         case .watchedGroupShort: !isAboutStrayVoters
-        case .unseen, .watchedGroup, .watchedGroupBehind, .otherCluster, .overduePoll, .lateBroker: false
+        case .fullDisk, .unseen, .watchedGroup, .watchedGroupBehind, .otherCluster, .overduePoll, .lateBroker: false
         }
     }
 
@@ -103,6 +105,9 @@ package struct BrokerComplaint: Hashable, Codable, Sendable {
         case .failedDisk:
             "a disk of \(node) has failed (\(text)), and the node gets no new replicas: "
                 + "replace the disk, or free up space if it is full, and restart the broker"
+        case .fullDisk:
+            "\(text) of \(node) is \(BrokerRules.Room.nearlyFullPercent) % full or more, so writes will soon fail: "
+                + "free up space, or move replicas away"
         case .unseen: "the agent of \(node) cannot see \(text): run 'muster agent --check' there"
         case .watchedGroup where text.utf8.contains(UInt8(ascii: ";")):
             "\(text) (reported by \(node)): start the missing members, or check their network"
@@ -143,9 +148,15 @@ extension BrokerRules {
     var complaints: [BrokerComplaint] {
         [
             BrokerComplaint(.alarm, about: alarms, remedy: alarmRemedy),
-            BrokerComplaint(.failedDisk, about: failedDisks), BrokerComplaint(.unseen, about: unseen),
+            BrokerComplaint(.failedDisk, about: failedDisks), BrokerComplaint(.fullDisk, about: fullDisks),
+            BrokerComplaint(.unseen, about: unseen),
             overdueSeconds.map { BrokerComplaint(.overduePoll, text: "\($0) s") },
         ].compactMap(\.self)
+    }
+
+    private var fullDisks: [String] {
+        guard let disks else { return room?.isNearlyFull == true ? ["the disk"] : [] }
+        return disks.list.filter { !$0.isFailed && Room(capacity: $0.capacity, free: $0.free).isNearlyFull }.map(\.path)
     }
 
     /// The broker's command that clears one of the alarms.

@@ -16,6 +16,16 @@ package struct BrokerRules: Hashable, Codable, Sendable {
             self.free = free
             self.reserve = reserve
         }
+
+        package static let nearlyFullPercent: UInt64 = 95
+
+        /// The bytes that can be written before the broker's own limit strikes.
+        package var left: UInt64 { free - min(free, reserve) }
+
+        /// Whether so much of the space below that limit is used. False if the size is not known.
+        package var isNearlyFull: Bool {
+            capacity > 0 && left * 100 <= (capacity - min(capacity, reserve)) * (100 - Self.nearlyFullPercent)
+        }
     }
 
     /// The shell command that removes one node.
