@@ -35,6 +35,8 @@ public struct MemberRecord: Hashable, Codable, Sendable {
     public var replicasToMove: Int
     /// The name that its broker uses for itself, if known.
     public var broker: String?
+    /// True if Kafka has cordoned its whole broker; otherwise nil. An uncordon of the disk `*` lifts that.
+    public var brokerCordoned: Bool?
     /// Its labels.
     public var tags: [String: String]
     /// How many replicas its broker reports. For a member that is gone: those that have not been replaced.

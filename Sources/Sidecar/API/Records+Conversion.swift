@@ -20,6 +20,7 @@ extension MemberRecord {
             replicas: view.replicas, leaders: view.leaders, stateSeconds: Double(view.stateAge) / 1e9)
         protocolVersion = view.protocolVersion
         broker = view.attributes?.brokerName
+        if view.isBrokerCordoned, member.state.isPresent { brokerCordoned = true }
         version = view.attributes?.release
         (room, unmoved) = (view.attributes?.facts.room, view.attributes?.facts.unmoved)
         onlyCopies = view.attributes?.facts.onlyCopies

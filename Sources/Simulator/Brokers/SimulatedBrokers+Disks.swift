@@ -177,9 +177,11 @@ extension SimulatedBrokers {
 
     /// The adapter carries out a request. Returns why the broker refuses it; nil if it does not.
     mutating func change(_ change: DiskChange, time: UInt64, _ reach: Reach) -> String? {
-        guard let layout = model.disks, let node = names.firstIndex(of: change.node), reach(node, node) else {
+        guard let node = names.firstIndex(of: change.node), reach(node, node) else {
             return "the broker does not respond"
         }
+        if change.uncordons.contains(DiskName.all), areDrainsCordons { setDrained(false, node, at: time, reach) }
+        guard let layout = model.disks else { return nil }
         copy(to: time, reach)
         let (lifted, set): ([Int], [Int]) = (
             change.uncordons.compactMap(layout.disk(at:)), change.cordons.compactMap(layout.disk(at:))

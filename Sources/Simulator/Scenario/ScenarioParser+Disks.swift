@@ -41,8 +41,9 @@ extension ScenarioParser {
         }
     }
 
-    /// Reads `/d2`.
-    func diskPath(_ node: ScenarioNode) throws(ScenarioError) -> String {
+    /// Reads `/d2`, or `*` for a whole broker.
+    func diskPath(_ node: ScenarioNode, allowsAll: Bool = false) throws(ScenarioError) -> String {
+        if allowsAll, case .scalar(DiskName.all) = node.content { return DiskName.all }
         guard case .scalar(let path) = node.content, scenario.brokers.disks?.disk(at: path) != nil else {
             throw error(at: node, "disk must be one of the brokers' disks, which are /d1, /d2 and so on")
         }

@@ -77,8 +77,9 @@ final class DiskCordons {
 
     boolean haveAll() { return volumes.paths().stream().allMatch(list()::has); }
 
-    /** Returns why that has no effect. */
-    Optional<String> uncordon(Collection<String> paths) throws IOException, InterruptedException, ExecutionException, TimeoutException {
+    /** `*` stands for all directories. Returns why that has no effect. */
+    Optional<String> uncordon(Collection<String> named) throws IOException, InterruptedException, ExecutionException, TimeoutException {
+        Collection<String> paths = named.contains(Cordons.ALL) ? volumes.paths() : named;
         List<String> wanted = new ArrayList<>(list().entries());
         wanted.removeIf(entry -> paths.stream().anyMatch(path -> list().isEntryOf(path, entry)));
         return write(wanted).unlifted(paths::contains);

@@ -77,6 +77,8 @@ struct PolledBroker: Codable {
     private(set) var lookedAt: Instant?
     /// When the running or the last poll began, if it was overdue.
     var overduePollAt: Instant?
+    /// When the broker was last asked to lift the cordon of all its disks.
+    var uncordonedAt: Instant?
     /// Whether the last look succeeded, and has not expired.
     var isAnswering = false
     /// The highest epoch from which any step was carried out.

@@ -43,7 +43,7 @@ extension ClusterNode {
             output.leftovers = takeLeftovers(at: now)
             let turns = takeTurns(at: now)
             output.turns = choosingDisks(for: turns)
-            output.diskChange = diskKeeper?.due.take()
+            output.diskChange = diskKeeper?.due.take() ?? takeUncordon(at: now)
             output.handOvers = takeHandOvers(at: now)
             polledBroker?.noteFailback(output.handOvers, at: now)
             output.takeOvers = takeTakeOvers(at: now)

@@ -93,16 +93,38 @@ extension ClusterNode {
         (keeper.due, keeper.cordonedAt) = (change, now)
     }
 
+    /// Whether a member's broker keeps new replicas off itself by a setting, which its agent can remove.
+    func hasBrokerCordon(_ id: MemberID) -> Bool {
+        guard let attributes = replication.state.attributes(of: id), attributes.isBrokerDrained else { return false }
+        return replication.state.partitions.voting == .none || attributes.facts.disks != nil
+    }
+
+    /// The request that lifts the cordon of the whole broker, if that is ordered and due.
+    mutating func takeUncordon(at now: Instant) -> DiskChange? {
+        guard let look = polledBroker?.look, look.heading.isDrained,
+            ownDiskOrders.contains(where: { $0.diskOrder?.disk.path == DiskName.all })
+        else {
+            polledBroker?.uncordonedAt = nil
+            return nil
+        }
+        guard polledBroker?.uncordonedAt.map({ now - $0 >= Self.cordonInterval }) ?? true else { return nil }
+        polledBroker?.uncordonedAt = now
+        var change = DiskChange(node: look.heading.node, rate: look.rules.disks?.rate)
+        change.uncordons = [DiskName.all]
+        return change
+    }
+
     /// Ends the uncordons that the last poll shows, and the drains of disks that the broker no longer has.
     mutating func endDiskOrders(at now: Instant, into effects: inout ClusterEffects) {
         guard polledBroker?.isAnswering == true, !isSilent else { return }
         let disks: [BrokerDisks.Disk] = polledBroker?.look?.rules.disks?.list ?? []
         for record in ownDiskOrders {
             let disk: BrokerDisks.Disk? = disks.first { $0.path == record.diskOrder?.disk.path }
-            guard disk == nil || record.diskOrder?.isDrain == false && disk?.isCordoned == false else { continue }
-            _ = orders.end(
-                record, because: EndingCode.done.reason(disk == nil ? "the disk is removed" : "the disk is open"),
-                at: now)
+            let isAll = record.diskOrder?.disk.path == DiskName.all
+            let isCordoned = isAll ? polledBroker?.look?.heading.isDrained : disk?.isCordoned
+            guard isCordoned == nil || record.diskOrder?.isDrain == false && isCordoned == false else { continue }
+            let text = isCordoned == nil ? "the disk is removed" : "the disk is open"
+            _ = orders.end(record, because: EndingCode.done.reason(text), at: now)
             keepDirectives(isOwn: true, at: now, into: &effects)
         }
     }
@@ -120,12 +142,14 @@ extension ClusterNode {
     }
 
     func objection(to order: DiskOrder) -> Reason? {
-        if let reader = firstReader(below: order.isDrain ? ProtocolVersion.acceptance : ProtocolVersion.disks) {
+        let isAll = !order.isDrain && order.disk.path == DiskName.all
+        if let reader = firstReader(below: order.isDrain || isAll ? ProtocolVersion.acceptance : ProtocolVersion.disks) {
             return ObjectionCode.olderRelease.reason("\(reader) runs an earlier release: upgrade it first")
         }
         guard let id = membership.presentMember(named: order.disk.node) else {
             return ObjectionCode.unknownNode.reason("no running agent has the name \(order.disk.node)")
         }
+        if isAll, hasBrokerCordon(id) { return nil }
         return order.disk.objection(among: replication.state.attributes(of: id)?.facts.disks?.list.map(\.path))
     }
 }

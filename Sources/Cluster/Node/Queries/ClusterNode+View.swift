@@ -132,6 +132,7 @@ extension ClusterNode {
         for index in members.indices {
             members[index].areAttributesAwaited = awaited.contains(members[index].member.id)
             let (scheduling, remaining) = scheduling(of: members[index].member.name, at: now)
+            members[index].isBrokerCordoned = hasBrokerCordon(members[index].member.id)
             members[index].scheduling = scheduling
             members[index].schedulingRemaining = remaining
             if !scheduling.isLeaving { members[index].replicasToMove = 0 }

@@ -66,6 +66,9 @@ package struct DiskChange: Hashable, Codable, Sendable {
 
 /// One disk of one broker.
 package struct DiskName: Hashable, Codable, Sendable {
+    /// In an uncordon, this path stands for the whole broker, even if that has only one disk.
+    package static let all: String = "*"
+
     package var node: String
     package var path: String
 

@@ -100,6 +100,8 @@ public struct MemberView: Hashable, Sendable {
     var isReportFormer = false
     /// Whether it is present, and reports that its broker does not answer.
     package var isBrokerAbsent = false
+    /// Whether its broker has cordoned all its disks.
+    package var isBrokerCordoned: Bool = false
     /// Whether its attributes are those of its last process, and not those of one before a restart.
     package var areAttributesCurrent = false
     /// Whether it seems to be gone, and other members are just being asked for its last attributes.

@@ -11,7 +11,7 @@ struct UncordonCommand: AsyncParsableCommand {
         abstract: "End a node's drain, cordon, maintenance or replacement.",
         discussion: """
             The node becomes eligible for leaders and replicas again, and is rebalanced to its share. This also ends the wait of a node \
-            that is flapping or has failed to copy a replica.
+            that is flapping or has failed to copy a replica, and lifts Kafka's cordon of a whole broker.
 
             With --bootstrap-server, this command clears cordoned.log.dirs of Kafka brokers, and moves nothing.
 
@@ -25,6 +25,7 @@ struct UncordonCommand: AsyncParsableCommand {
               0 accepted
               1 no agent is listening
               3 there is no such rack; with --bootstrap-server: or no such running broker
+              4 Kafka still has its cordon
               7 refused, or there is no such node
             """)
 
@@ -61,14 +62,34 @@ struct UncordonCommand: AsyncParsableCommand {
             }
             let ordered =
                 choice.rack.isEmpty ? [] : try await client.directives().filter { $0.state != .void }.map(\.request)
-            let names = try await choice.names(client, includingStopped: true) { member in
-                ordered.contains { $0.node == member.name && $0.action != .uncordon }
+            var names = try await choice.names(client, includingStopped: true) { member in
+                member.brokerCordoned == true || ordered.contains { $0.node == member.name && $0.action != .uncordon }
             }
             if names.isEmpty { Terminal.say("none of these nodes is drained, cordoned or in maintenance") }
+            for member in try await client.members() where member.brokerCordoned == true && names.contains(member.name) {
+                try await liftBrokerCordon(of: member.name, client)
+                if member.scheduling == "up" { names.removeAll { $0 == member.name } }
+            }
             try await Directing.run(names.map { DirectiveRequest(.uncordon, node: $0) }, client, options) { name in
                 "\(name) is eligible for leaders and replicas again"
             }
         }
+    }
+
+    /// Returns once the broker reports that.
+    private func liftBrokerCordon(of name: String, _ client: MusterClient) async throws {
+        let request = DiskRequest(.uncordon, node: name, disk: DiskName.all)
+        try await MusterClient.ordering { try await client.directDisk(request, flags: []) }
+        let deadline = ContinuousClock.now + .seconds(40)
+        while try await client.members().contains(where: { $0.name == name && $0.brokerCordoned == true }) {
+            guard .now < deadline else {
+                throw CommandFailure(
+                    "the broker on \(name) is still cordoned, and its agent keeps trying: for the cause, run this "
+                        + "command with the broker's ID and --bootstrap-server", status: Exit.timedOut)
+            }
+            try await Task.sleep(for: .milliseconds(200))
+        }
+        Terminal.say("the broker on \(name) is no longer cordoned")
     }
 
     private func runWithoutAgents() throws {
