@@ -24,7 +24,7 @@ import Testing
         #expect(group["limits"] as? [String] == ["max_file of the account APP"])
     }
 
-    @Test(arguments: [("2.14.6", false), ("2.15.0", true)])
+    @Test(arguments: [("2.14.6", false), ("2.14.7", true), ("2.15.0", true)])
     func removingAServerIsRecommendedOnlyIfThatFreesQuota(version: String, isRecommended: Bool) {
         host.greeting["version"] = version
         let details: Object = [

@@ -38,9 +38,9 @@ struct Greeting {
     /// Whether a cancelled move takes effect in a stream without a quorum. Since 2.15 its leader has to commit that.
     var cancelsWithoutQuorum: Bool { isOlder(than: [2, 15]) }
 
-    /// Whether an account gets back the quota that a removed server has used. Before 2.15 it does not, and the replicas
+    /// Whether an account gets back the quota that a removed server has used. Before 2.14.7 it does not, and the replicas
     /// that NATS then adds can take the account over its limit, which stops all its writes.
-    var freesQuotaOfRemovedServers: Bool { !isOlder(than: [2, 15]) }
+    var freesQuotaOfRemovedServers: Bool { !isOlder(than: [2, 14, 7]) }
 
     /// Whether an operator can lower the quorum of a meta group that has lost its majority.
     var rescuesMetaGroup: Bool { !isOlder(than: [2, 15]) }
