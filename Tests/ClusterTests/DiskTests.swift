@@ -106,6 +106,19 @@ import Testing
         #expect(arrivals(of: "large", in: planner) == [0, 0, 4])
     }
 
+    @Test func emptyDirectoriesOnOneFileSystemCountOnce() {
+        let disks = [7, 7, 8].enumerated().map { index, device in
+            var disk = BrokerDisks.Disk(path: "\(index)", capacity: 1_000_000, free: 900_000)
+            disk.device = UInt64(device)
+            return disk
+        }
+        let (brokers, look) = ([("1", BrokerDisks(disks))], Look(Look.Heading(node: "1"), groups: []))
+        let layout = DiskLayout.all(of: brokers, in: look, draining: [])[0]
+        #expect(layout.disks.map(\.state) == [.open, .shared, .open])
+        #expect(layout.disks.room.capacity == 2_000_000)
+        #expect(BrokerDisks.unguidedRooms(of: brokers, in: look) == [.init(capacity: 2_000_000, free: 1_800_000)])
+    }
+
     @Test func thirtyDisksSurviveTheWire() throws {
         var attributes = NodeAttributes(domain: ["eu-west-1", "eu-west-1a"], tags: [.init(key: "tier", value: "hot")])
         var list = (1...30).map { number in

@@ -110,13 +110,15 @@ struct InspectedCluster {
             for name in holding.union(presumed) { running[name] = BrokerOverview.Node() }
             running[look.heading.node] = BrokerOverview.Node(rules: look.rules, isDrained: look.heading.isDrained)
         }
+        let reports = running.compactMap { name, node in node.rules.with(node.disks).disks.map { (name, $0) } }
+        let rooms = Dictionary(uniqueKeysWithValues: zip(reports.map(\.0), BrokerDisks.unguidedRooms(of: reports, in: look)))
         let nodes = names.union(running.keys).map { name in
             guard let node = running[name] else {
                 return Node(name: name, state: voting.contains(name) ? .quorumOnly : .down, rules: BrokerRules())
             }
             var rules: BrokerRules = node.disks == nil ? node.rules : node.rules.with(node.disks)
             let disks: InspectedDisks? = rules.disks.map(InspectedDisks.init)
-            rules.disks = nil
+            (rules.disks, rules.room) = (nil, rooms[name] ?? rules.room)
             return Node(name: name, state: node.isDrained ? .drained : .up, rules: rules, host: node.host, disks: disks)
         }
         return nodes.sorted { first, second in

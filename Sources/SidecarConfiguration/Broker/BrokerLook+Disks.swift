@@ -12,9 +12,11 @@ extension BrokerLook {
             package var isCordoned: Bool
             /// `voter`, `copy` or `unknown`, if the disk holds the broker's metadata log or may hold it.
             package var metadata: String?
+            /// Equal for directories on one file system.
+            package var device: UInt64?
 
             private enum CodingKeys: String, CodingKey, CaseIterable {
-                case path, capacity, free, failed, cordoned, metadata
+                case path, capacity, free, failed, cordoned, metadata, device
             }
 
             package init(from decoder: any Decoder) throws {
@@ -26,6 +28,7 @@ extension BrokerLook {
                 isFailed = try container.decodeIfPresent(Bool.self, forKey: .failed) ?? false
                 isCordoned = try container.decodeIfPresent(Bool.self, forKey: .cordoned) ?? false
                 metadata = try container.decodeIfPresent(String.self, forKey: .metadata)
+                device = try container.decodeNumberIfPresent(forKey: .device)
             }
         }
 

@@ -68,10 +68,11 @@ struct DiskLayout {
     init?(of entry: Roster.Entry, draining: [DiskName], in table: ReplicaTable, _ situation: Situation) {
         guard let facts = entry.attributes?.facts.disks else { return nil }
         var report = BrokerDisks(
-            facts.list.map { use in
+            facts.list.enumerated().map { index, use in
                 var disk = BrokerDisks.Disk(
                     path: use.path, capacity: use.capacity, free: use.capacity - min(use.capacity, use.used))
                 (disk.isFailed, disk.isCordoned) = (use.state == .failed, use.state == .cordoned)
+                disk.device = facts.list.volume(of: index).map { UInt64($0) }
                 return disk
             })
         report.hazard = facts.isUnsafe ? "its version is too old" : nil
@@ -139,8 +140,10 @@ struct DiskLayout {
         for disk in disks.indices { disks[disk].used += coming[volumes[disk]] }
     }
 
-    /// Whether two directories report the same space, and that has the replicas of both.
+    /// Whether two directories are on one file system. From another host, that shows only in that they report the same
+    /// space, which has the replicas of both.
     private func isShared(_ one: Int, _ other: Int, held: [UInt64]) -> Bool {
+        if let first = report.list[one].device, let second = report.list[other].device { return first == second }
         let (first, second): (DiskUse, DiskUse) = (disks[one], disks[other])
         // The broker measures one after the other.
         let slack: UInt64 = min(16 << 20, first.capacity / 200)
@@ -189,4 +192,16 @@ struct DiskLayout {
 
     /// After how long the data that the broker was about to delete is gone.
     var deletionTime: Nanoseconds { min(report.deletesAfter, .seconds(3_600)) + .seconds(10) }
+}
+
+extension [DiskUse] {
+    /// The open disk on the file system of a published one; nil if its state does not tell.
+    fileprivate func volume(of index: Int) -> Int? {
+        guard self[index].state == .shared else { return self[index].state == .open ? index : nil }
+        func distance(_ other: Int) -> UInt64 {
+            Swift.max(self[index].used, self[other].used) - Swift.min(self[index].used, self[other].used)
+        }
+        return indices.filter { self[$0].state == .open && self[$0].capacity == self[index].capacity }
+            .min { distance($0) < distance($1) }
+    }
 }

@@ -12,6 +12,8 @@ package struct BrokerDisks: Hashable, Codable, Sendable {
         /// Whether the broker puts no new replica on it.
         package var isCordoned: Bool = false
         package var metadata: DiskUse.Metadata?
+        /// Equal for directories on one file system; nil if the adapter cannot see it.
+        package var device: UInt64?
 
         package init(path: String, capacity: UInt64, free: UInt64) {
             (self.path, self.capacity, self.free) = (path, capacity, free)
