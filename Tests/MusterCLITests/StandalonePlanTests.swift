@@ -62,6 +62,47 @@ import Testing
         run(.apply(plan), poll).preflight.objectionToCommand?.reason.text ?? ""
     }
 
+    // MARK: - Health
+
+    private func health(_ poll: ClusterPoll) -> String {
+        var configuration = ClusterConfiguration()
+        configuration.managedPatterns = ["*"]
+        let verdict = StandaloneHealth(poll, configuration: configuration)
+        #expect(verdict.isHealthy == verdict.headline.hasPrefix("healthy: "))
+        return verdict.headline
+    }
+
+    @Test func healthFollowsPartitionsAndControllers() {
+        let groups = [group(0, on: [1, 2, 3])]
+        #expect(health(poll(groups, cordoned: "4", controllers: ["1": 0, "8": 0])) == "healthy: 5 brokers, 1 partition")
+        #expect(health(poll(groups, down: "5")) == "healthy: 4 brokers, 1 partition")
+        #expect(health(poll(groups, down: "3")).hasPrefix("not healthy: no response from node 3"))
+        #expect(health(poll(groups, controllers: ["1": 0, "8": 0, "9": nil])).contains("controller 9 is down"))
+        var behind = groups
+        behind[0].members[1] = Look.Member(name: "2", lag: 5)
+        #expect(health(poll(behind)).contains("1 partition with too few replicas in sync (lagging on node 2)"))
+        behind[0].members[2] = Look.Member(name: "3", lag: 5)
+        #expect(health(poll(behind)).contains("below min.insync.replicas"))
+    }
+
+    @Test func healthFollowsEachDisk() {
+        func health(_ change: (inout BrokerRules) -> Void) -> String {
+            let whole = poll([group(0, on: [1, 2, 3])])
+            var brokers = whole.brokers
+            var rules = BrokerRules()
+            change(&rules)
+            brokers[1].rules = rules
+            return self.health(ClusterPoll(whole.look, brokers: brokers))
+        }
+        func disks(_ free: UInt64) -> BrokerDisks {
+            BrokerDisks([.init(path: "/a", capacity: 100, free: 90), .init(path: "/b", capacity: 100, free: free)])
+        }
+        #expect(health { $0.disks = disks(6) }.hasPrefix("healthy"))
+        #expect(health { $0.disks = disks(5) }.hasPrefix("not healthy: /b of node 2 is 95 % full or more"))
+        #expect(health { $0.room = .init(capacity: 100, free: 2) }.hasPrefix("not healthy: the disk of node 2 is 95 %"))
+        #expect(health { $0.failedDisks = ["/b"] }.hasPrefix("not healthy: a disk of node 2 has failed (/b)"))
+    }
+
     // MARK: - Saved plans
 
     @Test func aPlanThatKafkaWouldNotCarryOutIsRefused() {
