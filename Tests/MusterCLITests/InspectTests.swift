@@ -146,6 +146,12 @@ import Testing
         #expect(inspection.risks.last?.commands == nil)
     }
 
+    @Test func aRunningBrokerWithAFailedDiskNeedNotBeStarted() throws {
+        let inspection = try inspect(nodes("ab", [2: ["failedDisks": ["/d"]]]), [group("t", "2!", ["failed": ["2"]])])
+        let advice = try #require(inspection.risks.first { $0.rule == .noLeader }).text
+        #expect(advice.hasSuffix("Their nodes are running: repair the failed disks, and restart their brokers"))
+    }
+
     @Test func risksComeWorstFirst() throws {
         let facts = [
             1: room(free: 120), 2: room(free: 330, reserve: 300), 3: ["alarms": ["memory"]], 4: ["failedDisks": ["/d"]],

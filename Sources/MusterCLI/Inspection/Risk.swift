@@ -121,10 +121,16 @@ struct Risk: Encodable, Equatable {
                 found[.otherLeader, default: GroupNames()].add(group)
             }
         }
+        let hasFailedDisk = cluster.nodes.contains { !$0.rules.failedDisks.isEmpty }
+        let isAnyDown = cluster.nodes.contains { $0.state == .down }
         return found.compactMap { rule, groups in
-            groupTexts[rule].map {
-                Risk(rule, "\($0.fault): \(groups.text)" + ($0.advice.isEmpty ? "" : ". \($0.advice)"), groups: groups)
+            guard var (fault, advice) = groupTexts[rule] else { return nil }
+            if rule == .noLeader || rule == .writesStopped, hasFailedDisk || !isAnyDown {
+                let others = hasFailedDisk ? "repair the failed disks, and restart their brokers" : "read their logs"
+                advice = (isAnyDown ? "Start the nodes that are down, or " : "Their nodes are running: ") + others
             }
+            fault += ": \(groups.text)"
+            return Risk(rule, advice.isEmpty ? fault : "\(fault). \(advice)", groups: groups)
         }
     }
 
