@@ -19,6 +19,12 @@ import Testing
         #expect(result(kind).failure == nil && !result(kind).steps.contains("cp -av"))
     }
 
+    @Test func theLastStepRefillsTheDisk() {
+        let disk = DisksRecord.Disk(path: "/d 1", capacity: 1, used: 0, state: "draining", empty: true)
+        #expect(DiskOption.result(of: [disk], broker: "3", node: "n3").steps.hasSuffix("muster uncordon n3 --disk '/d 1'"))
+        #expect(result(nil).steps.hasSuffix("'muster rebalance', both with --bootstrap-server."))
+    }
+
     @Test func theDiskOfAVoterIsCopiedFirst() {
         let (steps, failure) = result("unknown", "voter")
         #expect(failure?.hasPrefix("/d2 is not empty: it holds the metadata log") == true)

@@ -5,7 +5,8 @@ enum DiskRemoval {
     /// A headline, and numbered steps. A step's command follows on an indented line.
     ///
     /// - Parameter metadata: those of these disks that may hold the metadata log, and `voter`, `copy` or `unknown`.
-    static func steps(for paths: [String], broker id: String, metadata: (paths: [String], kind: String)?) -> String {
+    /// - Parameter node: the name of the broker's agent; nil without agents.
+    static func steps(for paths: [String], broker id: String, node: String?, metadata: (paths: [String], kind: String)?) -> String {
         let list = paths.joined(separator: ", ")
         let (verb, pronoun) = paths.count == 1 ? ("has", "it") : ("have", "them")
         var headline = "\(list) of broker \(id) \(verb) no replica"
@@ -27,10 +28,18 @@ enum DiskRemoval {
                     + command(#"kafka-metadata-quorum.sh --bootstrap-controller "$CONTROLLER" describe --replication"#)
             }
         }
-        steps += [settings + ".", replacement, start]
+        steps += [settings + ".", replacement, start, refill(of: paths, node: node)]
         let numbered = steps.enumerated().map { "\($0.offset + 1). \($0.element)" }
         return (["\(headline). To remove or replace \(pronoun), as Kafka's user on that host:"] + numbered)
             .joined(separator: "\n")
+    }
+
+    /// An agent keeps a path empty for as long as its broker has it.
+    private static func refill(of paths: [String], node: String?) -> String {
+        let steps = "Wait for 'muster health --wait 10m', and then fill a new disk with 'muster rebalance'"
+        guard let node else { return steps + ", both with --bootstrap-server." }
+        let words = ([node] + paths.flatMap { ["--disk", $0] }).map(ShellWord.quoted).joined(separator: " ")
+        return steps + ". If it has the old path, first run: muster uncordon \(words)"
     }
 
     private static func command(_ text: String) -> String { "\n     " + text }
