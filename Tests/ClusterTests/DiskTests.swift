@@ -92,7 +92,8 @@ import Testing
         #expect(arrivals(of: "young", in: arriving) == [4, 4, 4])
 
         let all = old + (0..<12).map { _ in (bytes, 3) }
-        let drained = layout(capacities: capacities, replicas: all, topic: { $0 < 3 ? "old" : "young" }, draining: ["3"])
+        let drained = layout(
+            capacities: capacities, replicas: all, topic: { $0 < 3 ? "old" : "young" }, draining: ["3"])
         var leaving = DiskPlanner(drained, pace: Self.pace())
         leaving.evacuate { _ in false }
         #expect(arrivals(of: "young", in: leaving) == [4, 4, 4, 0])

@@ -21,7 +21,8 @@ import Testing
 
     @Test func theLastStepRefillsTheDisk() {
         let disk = DisksRecord.Disk(path: "/d 1", capacity: 1, used: 0, state: "draining", empty: true)
-        #expect(DiskOption.result(of: [disk], broker: "3", node: "n3").steps.hasSuffix("muster uncordon n3 --disk '/d 1'"))
+        #expect(
+            DiskOption.result(of: [disk], broker: "3", node: "n3").steps.hasSuffix("muster uncordon n3 --disk '/d 1'"))
         #expect(result(nil).steps.hasSuffix("'muster rebalance', both with --bootstrap-server."))
     }
 

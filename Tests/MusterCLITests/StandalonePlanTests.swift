@@ -74,7 +74,8 @@ import Testing
 
     @Test func healthFollowsPartitionsAndControllers() {
         let groups = [group(0, on: [1, 2, 3])]
-        #expect(health(poll(groups, cordoned: "4", controllers: ["1": 0, "8": 0])) == "healthy: 5 brokers, 1 partition")
+        #expect(
+            health(poll(groups, cordoned: "4", controllers: ["1": 0, "8": 0])) == "healthy: 5 brokers, 1 partition")
         #expect(health(poll(groups, down: "5")) == "healthy: 4 brokers, 1 partition")
         #expect(health(poll(groups, down: "3")).hasPrefix("not healthy: no response from node 3"))
         #expect(health(poll(groups, controllers: ["1": 0, "8": 0, "9": nil])).contains("controller 9 is down"))

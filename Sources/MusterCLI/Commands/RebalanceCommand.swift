@@ -65,7 +65,8 @@ struct RebalanceCommand: AsyncParsableCommand {
             let status: Status = try await client.status()
             guard let plan = try await client.plan(), let proposal = plan.proposal else {
                 let isBusy: Bool =
-                    status.knownFaults.contains { $0.needsOperator != true } || status.hasDiskWork || status.moves.map { $0.waiting + $0.running > 0 } ?? false
+                    status.knownFaults.contains { $0.needsOperator != true } || status.hasDiskWork
+                    || status.moves.map { $0.waiting + $0.running > 0 } ?? false
                 guard isBusy else { return Terminal.say("the agents propose no move") }
                 throw CommandFailure(
                     "there is no proposal while replicas move or a node is away: see 'muster status'",

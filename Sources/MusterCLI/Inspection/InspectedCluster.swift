@@ -111,7 +111,8 @@ struct InspectedCluster {
             running[look.heading.node] = BrokerOverview.Node(rules: look.rules, isDrained: look.heading.isDrained)
         }
         let reports = running.compactMap { name, node in node.rules.with(node.disks).disks.map { (name, $0) } }
-        let rooms = Dictionary(uniqueKeysWithValues: zip(reports.map(\.0), BrokerDisks.unguidedRooms(of: reports, in: look)))
+        let rooms = Dictionary(
+            uniqueKeysWithValues: zip(reports.map(\.0), BrokerDisks.unguidedRooms(of: reports, in: look)))
         let nodes = names.union(running.keys).map { name in
             guard let node = running[name] else {
                 return Node(name: name, state: voting.contains(name) ? .quorumOnly : .down, rules: BrokerRules())

@@ -6,7 +6,9 @@ enum DiskRemoval {
     ///
     /// - Parameter metadata: those of these disks that may hold the metadata log, and `voter`, `copy` or `unknown`.
     /// - Parameter node: the name of the broker's agent; nil without agents.
-    static func steps(for paths: [String], broker id: String, node: String?, metadata: (paths: [String], kind: String)?) -> String {
+    static func steps(for paths: [String], broker id: String, node: String?, metadata: (paths: [String], kind: String)?)
+        -> String
+    {
         let list = paths.joined(separator: ", ")
         let (verb, pronoun) = paths.count == 1 ? ("has", "it") : ("have", "them")
         var headline = "\(list) of broker \(id) \(verb) no replica"

@@ -22,7 +22,8 @@ struct StandaloneHealth {
             return
         }
         headline =
-            "not healthy: " + (problems.count > 1 ? first.noting("\(problems.count - 1) more in 'muster inspect'") : first)
+            "not healthy: "
+            + (problems.count > 1 ? first.noting("\(problems.count - 1) more in 'muster inspect'") : first)
     }
 
     /// Asks until the cluster is healthy, or the time is over. It changes nothing.

@@ -45,7 +45,9 @@ extension ScenarioParser {
             guard let node = reader["drain"] ?? reader["uncordon"] else {
                 throw error(at: disk, "'disk' belongs to 'drain' or 'uncordon'")
             }
-            let name = DiskName(node: scenario.nodes[try single(node, name: named[0])].name, path: try diskPath(disk, allowsAll: named[0] == "uncordon"))
+            let name = DiskName(
+                node: scenario.nodes[try single(node, name: named[0])].name,
+                path: try diskPath(disk, allowsAll: named[0] == "uncordon"))
             return .order(
                 .disk(DiskOrder(name, isDrain: named[0] == "drain")), through: through,
                 isForced: try reader.flag("force") ?? false)

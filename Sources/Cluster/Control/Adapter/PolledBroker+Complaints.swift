@@ -14,7 +14,8 @@ extension PolledBroker {
     /// - Complexity: O(watched groups)
     var complaints: [BrokerComplaint] {
         guard isAnswering, let look else { return [] }
-        let witness = Witness(isKnown: { names[$0] != nil }, isSpeaking: hasSpeakingAgent, hasTooFewMembers: hasTooFewMembers)
+        let witness = Witness(
+            isKnown: { names[$0] != nil }, isSpeaking: hasSpeakingAgent, hasTooFewMembers: hasTooFewMembers)
         let watched = witness.complaints(about: look.watched.filter(mayLackMembers), in: look)
         let other = BrokerComplaint(
             .otherCluster, about: look.heading.isOfOtherCluster ? [look.rules.cluster ?? ""] : [])

@@ -173,7 +173,9 @@ struct DiskKeeper: Codable {
 
     private mutating func describe(_ layout: DiskLayout, isUneven: Bool, isSettled: Bool, mayStart: Bool) {
         let (former, left): (DiskFacts, (moves: Int, bytes: UInt64)) = (facts, mover.remainder(in: layout))
-        (facts.list, facts.isUnsafe, facts.isRebuilding) = (layout.disks, layout.report.hazard != nil, layout.isRebuilding)
+        (facts.list, facts.isUnsafe, facts.isRebuilding) = (
+            layout.disks, layout.report.hazard != nil, layout.isRebuilding
+        )
         facts.steady(by: former)
         if mover.isActive {
             facts.work = .running

@@ -42,7 +42,8 @@ struct TopicSpread {
     /// How many replicas of a topic a disk has beyond its part by capacity.
     func surplus(of topic: String, on disk: Int, among disks: [DiskUse]) -> Int {
         let (counts, capacity) = (self[topic], disks.reduce(0) { $1.state == .open ? $0 + $1.capacity : $0 })
-        return counts[disk] - Int(UInt64(counts.reduce(0, +)).scaled(by: min(disks[disk].capacity, capacity), over: capacity))
+        return counts[disk]
+            - Int(UInt64(counts.reduce(0, +)).scaled(by: min(disks[disk].capacity, capacity), over: capacity))
     }
 
     private mutating func count(_ topic: String, on disk: Int) {

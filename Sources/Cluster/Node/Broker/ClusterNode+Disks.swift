@@ -143,7 +143,8 @@ extension ClusterNode {
 
     func objection(to order: DiskOrder) -> Reason? {
         let isAll = !order.isDrain && order.disk.path == DiskName.all
-        if let reader = firstReader(below: order.isDrain || isAll ? ProtocolVersion.acceptance : ProtocolVersion.disks) {
+        if let reader = firstReader(below: order.isDrain || isAll ? ProtocolVersion.acceptance : ProtocolVersion.disks)
+        {
             return ObjectionCode.olderRelease.reason("\(reader) runs an earlier release: upgrade it first")
         }
         guard let id = membership.presentMember(named: order.disk.node) else {

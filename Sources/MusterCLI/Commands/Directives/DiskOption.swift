@@ -26,10 +26,13 @@ struct DiskOption: ParsableArguments {
     /// The end of a drain that has left no replica on some disks.
     ///
     /// - Returns: what the operator does with them, and why they are not empty; nil if they are.
-    static func result(of disks: [DisksRecord.Disk], broker id: String, node: String? = nil) -> (steps: String, failure: String?) {
+    static func result(of disks: [DisksRecord.Disk], broker id: String, node: String? = nil) -> (
+        steps: String, failure: String?
+    ) {
         let kind = ["voter", "unknown", "copy"].first { (kind: String) in disks.contains { $0.metadata == kind } }
         let holders = disks.filter { kind != nil && $0.metadata == kind }.map(\.path)
-        let steps = DiskRemoval.steps(for: disks.map(\.path), broker: id, node: node, metadata: kind.map { (holders, $0) })
+        let steps = DiskRemoval.steps(
+            for: disks.map(\.path), broker: id, node: node, metadata: kind.map { (holders, $0) })
         guard !disks.allSatisfy(\.empty) else { return (steps, nil) }
         let (subject, verb) = (holders.joined(separator: " or "), kind == "voter" ? "holds" : "may hold")
         return (steps, "\(subject) is not empty: it \(verb) the metadata log, so remove it only by the steps above")

@@ -66,7 +66,8 @@ struct UncordonCommand: AsyncParsableCommand {
                 member.brokerCordoned == true || ordered.contains { $0.node == member.name && $0.action != .uncordon }
             }
             if names.isEmpty { Terminal.say("none of these nodes is drained, cordoned or in maintenance") }
-            for member in try await client.members() where member.brokerCordoned == true && names.contains(member.name) {
+            for member in try await client.members() where member.brokerCordoned == true && names.contains(member.name)
+            {
                 try await liftBrokerCordon(of: member.name, client)
                 if member.scheduling == "up" { names.removeAll { $0 == member.name } }
             }
