@@ -14,7 +14,7 @@ brokers:
   like: kafka
   spread: true
   bandwidth: 100MB/s
-  disks: {sizes: [1GB, 1GB, 1GB], weights: [9, 4, 1]}
+  disks: {sizes: [1100MB, 1100MB, 1100MB], weights: [9, 4, 1]}
 timeline:
   - {at: 69500ms, broker-fault: {nodes: n3, how: alarm}, for: 6s}
   - {at: 76s, approve: {after: 1s}}

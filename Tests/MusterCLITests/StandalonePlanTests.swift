@@ -166,6 +166,7 @@ import Testing
         #expect(run(.apply(planned.savedPlan(cordons: [])), poll(idle)).moves == planned.moves)
         #expect(outcome(of: .rebalance, poll(idle), then: poll(even)) == .done)
         #expect(outcome(of: .rebalance, poll(idle), then: poll(idle)) == nil)
+        #expect(outcome(of: .rebalance, poll(idle), then: poll(idle, down: "2")) != .done)
         #expect(run(.rebalance, poll(even)).moves.isEmpty)
     }
 

@@ -161,15 +161,12 @@ class Trial:
     # With agents
 
     def balances_with_agents(self) -> None:
-        """agents propose to even out the disks, and do it once that is approved"""
-        for name in NAMES:
-            self.agents.start(name)
-        self.agents.wait_for_report("n1")
-        before = self.kafka.places()
-        wait_until("the proposal", self.is_all_proposed, 180)
-        expect("the disks before the approval", self.kafka.places(), before)
+        """agents even out the disks without approval, because one of each broker is over 85 % full"""
         with self.measuring():
-            self.agents.run("rebalance", "--yes", at="n1")
+            for name in NAMES:
+                self.agents.start(name)
+            self.agents.wait_for_report("n1")
+            wait_until("the relief", self.are_even, 480)
             self.agents.run("plan", "wait", "--timeout", "5m", at="n1")
 
     def drains_with_agents(self) -> None:
@@ -197,10 +194,6 @@ class Trial:
     def facts(self) -> list[Json]:
         """What each agent says of its disks."""
         return [member.get("disks", {}) for member in json.loads(self.agents.attempt("members", "--json", at="n1").stdout)]
-
-    def is_all_proposed(self) -> bool:
-        moves = [each.get("moves", 0) for each in self.facts()]
-        return len(moves) == len(NAMES) and all(moves) and f" {sum(moves)} moves proposed" in self.agents.status("n1")["headline"]
 
 
 # For each cluster: the seconds after which it deletes an old copy, and its tests. Each goes on from the one before.

@@ -155,13 +155,14 @@ struct DiskKeeper: Codable {
             return planner.isUneven
         }
         unevenSince = unevenSince ?? now
-        isUrgent = layout.disks.contains { $0.state == .open && $0.isOverfull }
-        let isDue: Bool = mayBalance(cluster, at: now)
-        if plannedAt.map({ now - $0 >= Self.interval }) ?? true || isDue && !wish.isEmpty {
+        isUrgent = wish.contains(where: layout.isRelieved)
+        if plannedAt.map({ now - $0 >= Self.interval }) ?? true || mayBalance(cluster, at: now) && !wish.isEmpty {
             planner.balance { cluster.isExcluded($0) || cluster.isCancelled($0) }
-            (wish, plannedAt) = (planner.moves, now)
+            (wish, plannedAt, isUrgent) = (planner.moves, now, planner.moves.contains(where: layout.isRelieved))
         }
-        if isDue, !wish.isEmpty { (mover.queue, isBalancing, wish, plannedAt) = (wish, true, [], nil) }
+        if mayBalance(cluster, at: now), !wish.isEmpty {
+            (mover.queue, isBalancing, wish, plannedAt) = (wish, true, [], nil)
+        }
         return true
     }
 

@@ -174,6 +174,11 @@ struct DiskLayout {
 
     func disk(at path: String) -> Int? { disks.firstIndex { $0.path == path } }
 
+    /// Whether a move takes a replica off a disk that is about to fill.
+    func isRelieved(by move: DiskMove) -> Bool {
+        move.source.flatMap(disk(at:)).map { disks[volumes[$0]].isOverfull } ?? false
+    }
+
     /// The bytes that a copy between disks still lacks.
     func remainder(of copy: BrokerDisks.Copy) -> UInt64 {
         replica(of: copy.partition).map { $0.bytes - min($0.bytes, copy.bytes) } ?? 0

@@ -69,9 +69,9 @@ extension StandaloneRun {
         guard phase != .cancelling else { return [] }
         let checksAll: Bool = isResumed && !StandaloneMutant.forgetsElections.isActive
         return look.groups.filter { group in
-            guard isLedByOther(group) else { return false }
-            if changed.contains(group.partition) { return true }
-            return (checksAll || phase == .running && elections.contains(group.partition)) && mayElect(in: group)
+            guard group.leader != group.prefers else { return false }
+            if phase == .running, elections.contains(group.partition) { return group.becomes == nil }
+            return isLedByOther(group) && (changed.contains(group.partition) || checksAll && mayElect(in: group))
         }
     }
 

@@ -62,18 +62,19 @@ struct UncordonCommand: AsyncParsableCommand {
             }
             let ordered =
                 choice.rack.isEmpty ? [] : try await client.directives().filter { $0.state != .void }.map(\.request)
-            var names = try await choice.names(client, includingStopped: true) { member in
+            let names = try await choice.names(client, includingStopped: true) { member in
                 member.brokerCordoned == true || ordered.contains { $0.node == member.name && $0.action != .uncordon }
             }
             if names.isEmpty { Terminal.say("none of these nodes is drained, cordoned or in maintenance") }
-            for member in try await client.members() where member.brokerCordoned == true && names.contains(member.name)
-            {
-                try await liftBrokerCordon(of: member.name, client)
-                if member.scheduling == "up" { names.removeAll { $0 == member.name } }
-            }
-            try await Directing.run(names.map { DirectiveRequest(.uncordon, node: $0) }, client, options) { name in
+            let cordoned = try await client.members().filter { $0.brokerCordoned == true }.map(\.name).filter(
+                names.contains)
+            let others = names.filter { !cordoned.contains($0) }
+            try await Directing.run(others.map { DirectiveRequest(.uncordon, node: $0) }, client, options) { name in
                 "\(name) is eligible for leaders and replicas again"
             }
+            // Muster's own operations end even if Kafka keeps its cordon. There may be none, which the agent refuses.
+            for name in cordoned { _ = try? await client.direct(DirectiveRequest(.uncordon, node: name)) }
+            for name in cordoned { try await liftBrokerCordon(of: name, client) }
         }
     }
 
@@ -90,7 +91,8 @@ struct UncordonCommand: AsyncParsableCommand {
             }
             try await Task.sleep(for: .milliseconds(200))
         }
-        Terminal.say("the broker on \(name) is no longer cordoned")
+        if options.isJSON { return Terminal.print(try OutputFormat.json(request, isPretty: false)) }
+        Terminal.say("the broker on \(name) is no longer cordoned, and is eligible for leaders and replicas again")
     }
 
     private func runWithoutAgents() throws {
