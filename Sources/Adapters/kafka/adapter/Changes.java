@@ -94,6 +94,7 @@ final class Changes {
         Map<TopicPartition, Optional<NewPartitionReassignment>> restored = new HashMap<>();
         Set<TopicPartition> led = new HashSet<>();
         DiskChoices choices = new DiskChoices();
+        LeavingReplicas leaving = new LeavingReplicas(connection, admin);
         for (Change change : changes) {
             TopicPartitionInfo info = partitions.get(change.partition);
             PartitionReassignment present = moving.get(change.partition);
@@ -106,16 +107,22 @@ final class Changes {
             if (change.cancels) {
                 if (present == null) continue;
                 cancelled.put(change.partition, Optional.empty());
-                restoration(change.partition, info, present).ifPresent(list -> restored.put(change.partition, Optional.of(list)));
+                List<Integer> left = new ArrayList<>(present.replicas());
+                left.removeAll(present.addingReplicas());
+                Optional<List<Integer>> kept = restoration(change.partition, info, present, left);
+                kept.ifPresent(list -> restored.put(change.partition, Optional.of(new NewPartitionReassignment(list))));
+                leaving.add(change.partition, present.replicas(), kept.orElse(left));
                 continue;
             }
             if (!isUnderWay && (present != null || !Looks.numbers(info.replicas()).equals(change.goal))) {
                 lists.put(change.partition, Optional.of(new NewPartitionReassignment(change.goal)));
+                leaving.add(change.partition, Looks.numbers(info.replicas()), change.goal);
                 change.goal.stream().filter(broker -> !Looks.numbers(info.replicas()).contains(broker))
                     .forEach(broker -> choices.add(change.partition, broker, change.disks.get(broker.toString())));
             }
             if (change.elects) led.add(change.partition);
         }
+        leaving.cancelDiskMoves(alive);
         refusals.putAll(alter(admin, cancelled));
         restored.keySet().retainAll(cancelled.keySet());
         restored.keySet().removeAll(refusals.keySet());
@@ -188,15 +195,16 @@ final class Changes {
      * <p>For example, [1, 2] moves to [4, 5], and broker 5 dies when 4 is in sync. The list [4, 3] keeps that copy, but a cancel now
      * leaves [4, 1, 2, 5]. So [4, 1] follows.
      */
-    private Optional<NewPartitionReassignment> restoration(TopicPartition partition, TopicPartitionInfo info, PartitionReassignment move) {
-        List<Integer> left = new ArrayList<>(move.replicas()), isr = Looks.numbers(info.isr());
-        left.removeAll(move.addingReplicas());
+    private Optional<List<Integer>> restoration(
+        TopicPartition partition, TopicPartitionInfo info, PartitionReassignment move, List<Integer> left
+    ) {
+        List<Integer> isr = Looks.numbers(info.isr());
         // The polls may have missed the end of an earlier reassignment, which has raised the number.
         int count = Math.max(connection.memory().originalCount(partition), Looks.goal(move).size());
         if (left.size() <= count) return Optional.empty();
         // The replicas that were to stay come first in Kafka's list.
-        left.sort(Comparator.comparing(broker -> !isr.contains(broker)));
-        return Optional.of(new NewPartitionReassignment(left.subList(0, count)));
+        return Optional.of(
+            left.stream().sorted(Comparator.comparing(broker -> !isr.contains(broker))).limit(count).collect(Collectors.toList()));
     }
 
     /** Why a change is not begun; null if nothing is against it. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterReplicaLogDirsOptions;
@@ -104,19 +105,33 @@ final class DiskMoves {
             if (!to.equals(from) && volumes.isCordoned(path)) throw new Refusal("disk " + path + " of broker " + broker + " is cordoned");
             (to.equals(from) ? cancels : moves).put(new TopicPartitionReplica(partition.topic(), partition.partition(), broker), path);
         }
-        // Kafka also refuses a cordoned directory if the replica is to stay there.
-        List<String> lifted = cancels.values().stream().filter(volumes::isCordoned).collect(Collectors.toList());
-        DiskCordons cordons = lifted.isEmpty() ? null : new DiskCordons(admin, broker);
-        try {
-            if (cordons != null) cordons.uncordon(lifted);
-            send(cancels);
-        } finally {
-            if (cordons != null) cordons.restore();
-        }
-        send(moves);
+        cancel(admin, broker, cancels, volumes::isCordoned);
+        send(admin, broker, moves);
     }
 
-    private void send(Map<TopicPartitionReplica, String> moves) throws InterruptedException, ExecutionException, Refusal {
+    /** Cancels moves by sending their replicas to the directories that they are in. Kafka refuses a cordoned one even for that. */
+    static void cancel(Admin admin, int broker, Map<TopicPartitionReplica, String> sources, Predicate<String> isCordoned) throws Exception {
+        List<String> lifted = sources.values().stream().filter(isCordoned).collect(Collectors.toList());
+        if (lifted.isEmpty()) {
+            send(admin, broker, sources);
+            return;
+        }
+        DiskCordons.LOCK.lock();
+        try {
+            DiskCordons cordons = new DiskCordons(admin, broker);
+            try {
+                cordons.uncordon(lifted);
+                send(admin, broker, sources);
+            } finally {
+                cordons.restore();
+            }
+        } finally {
+            DiskCordons.LOCK.unlock();
+        }
+    }
+
+    private static void send(Admin admin, int broker, Map<TopicPartitionReplica, String> moves)
+        throws InterruptedException, ExecutionException, Refusal {
         if (moves.isEmpty()) return;
         for (KafkaFuture<Void> result : admin.alterReplicaLogDirs(moves, new AlterReplicaLogDirsOptions()).values().values()) {
             try {

@@ -46,12 +46,14 @@ final class Versions {
         return broker.get("metadata.max.idle.interval.ms") != null ? Range.BEFORE_3_7 : Range.BEFORE_3_3;
     }
 
+    static boolean isAtLeast42(Config broker) { return broker.get("group.streams.initial.rebalance.delay.ms") != null; }
+
     /** Why moves between a broker's disks are unsafe; null if they are safe. `broker` is null if its settings are unknown. */
     static String diskRisk(Config broker) {
         String risk = "before Kafka 4.0.2 and 4.1.2, finishing a move between disks can take a disk offline (KAFKA-19571)";
         if (broker == null) return "the broker's version is unknown, and " + risk;
-        // Kafka 4.2 and 4.0 introduced these settings.
-        if (broker.get("group.streams.initial.rebalance.delay.ms") != null) return null;
+        if (isAtLeast42(broker)) return null;
+        // Kafka 4.0 introduced this setting.
         if (broker.get("add.partitions.to.txn.retry.backoff.ms") == null) return "the broker runs Kafka 3, and " + risk;
         return "the broker runs Kafka 4.0 or 4.1 and does not report its patch version; " + risk;
     }

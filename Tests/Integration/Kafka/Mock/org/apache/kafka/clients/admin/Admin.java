@@ -31,6 +31,7 @@ public interface Admin {
     DescribeTopicsResult describeTopics(Collection<String> topics, DescribeTopicsOptions options);
     ListOffsetsResult listOffsets(Map<TopicPartition, OffsetSpec> offsets);
     DescribeLogDirsResult describeLogDirs(Collection<Integer> brokers);
+    DescribeReplicaLogDirsResult describeReplicaLogDirs(Collection<TopicPartitionReplica> replicas, DescribeReplicaLogDirsOptions options);
     ListPartitionReassignmentsResult listPartitionReassignments();
     AlterPartitionReassignmentsResult alterPartitionReassignments(Map<TopicPartition, Optional<NewPartitionReassignment>> reassignments);
     AlterConfigsResult incrementalAlterConfigs(Map<ConfigResource, Collection<AlterConfigOp>> changes);

@@ -78,7 +78,8 @@ import org.apache.kafka.common.security.JaasConfig;
  * client's change of its cordon when that client next asks for its configs; `log.dirs.BROKER`, `metadata.log.dir.BROKER` and
  * `process.roles.BROKER`, as its server.properties spells them; `stale.TOPIC`, as REPLICAS:ISR:COUNT, which a client's first
  * COUNT descriptions of topics show; `deaf.BROKER`, if it applies no change of its configs; `staticFollower.BROKER`, the rate for
- * followers in its server.properties.
+ * followers in its server.properties; `endsMoves`, if moves between disks end just before a client's first request to change them;
+ * `moveDelay`, the milliseconds that the response to such a request takes.
  */
 final class FileCluster implements Admin {
     /** Some settings, with the versions that introduced them. */
@@ -98,7 +99,7 @@ final class FileCluster implements Admin {
     private int delayed;
     /** How often this client has described topics. */
     private int descriptions;
-    private boolean hadLateChange;
+    private boolean hadLateChange, hasEndedMoves;
     private FileThrottles throttles;
     private final FileDisks layout = new FileDisks();
     private boolean isTorn;
@@ -542,6 +543,29 @@ final class FileCluster implements Admin {
         }))));
     }
 
+    /** One broker that does not respond fails the replicas of all. */
+    @Override
+    public DescribeReplicaLogDirsResult describeReplicaLogDirs(Collection<TopicPartitionReplica> asked, DescribeReplicaLogDirsOptions how) {
+        Map<Integer, Map<String, LogDirDescription>> described = new HashMap<>();
+        KafkaFuture<Void> answer = ask(false, () -> {
+            authorize("Describe");
+            for (TopicPartitionReplica replica : asked) {
+                if (!brokers.contains(replica.brokerId()) || silent.contains(replica.brokerId())) throw new TimeoutException("no answer");
+                described.computeIfAbsent(replica.brokerId(), broker -> layout.describe(broker, disks(broker), sizes(broker)));
+            }
+            return null;
+        });
+        return new DescribeReplicaLogDirsResult(each(asked, replica -> {
+            DescribeReplicaLogDirsResult.ReplicaLogDirInfo info = new DescribeReplicaLogDirsResult.ReplicaLogDirInfo();
+            described.getOrDefault(replica.brokerId(), Map.of()).forEach((path, directory) -> {
+                ReplicaInfo log = directory.replicaInfos().get(new TopicPartition(replica.topic(), replica.partition()));
+                if (log != null && log.isFuture()) info.future = path;
+                else if (log != null) info.current = path;
+            });
+            return delayed(replica.brokerId(), ((Result<Void>) answer).then(info, null));
+        }));
+    }
+
     private <T> KafkaFuture<T> delayed(int broker, KafkaFuture<T> response) {
         return ((Result<T>) response).after(Integer.parseInt(facts.getProperty("delay." + broker, "0")));
     }
@@ -606,13 +630,16 @@ final class FileCluster implements Admin {
                 TopicPartition name = new TopicPartition(replica.topic(), replica.partition());
                 try {
                     if (!answers(new ConfigResource(ConfigResource.Type.BROKER, "" + broker))) throw new TimeoutException("no answer");
+                    if (facts.containsKey("endsMoves") && !hasEndedMoves) layout.finish(broker, name);
                     layout.move(broker, name, path, disks(broker), size(broker, name) != null, deleteDelay());
                 } catch (ApiException problem) {
                     problems.put(replica, problem);
                 }
             });
+            hasEndedMoves |= facts.containsKey("endsMoves");
             return null;
         });
+        ((Result<Void>) answer).after(Integer.parseInt(facts.getProperty("moveDelay", "0")));
         return new AlterReplicaLogDirsResult(each(wishes.keySet(), name -> ((Result<Void>) answer).then(null, problems.get(name))));
     }
 

@@ -125,6 +125,12 @@ final class FileDisks {
         values.putIfAbsent("time", "" + System.currentTimeMillis());
     }
 
+    /** Ends a replica's move, if it has one. */
+    void finish(int broker, TopicPartition name) {
+        String future = values.remove(key("future", broker, name));
+        if (future != null) setPlace(broker, name, future.split(":")[0]);
+    }
+
     private void delete(String future, String pathAndBytes, long delay) {
         values.put(future.replaceFirst("future", "deleted"), pathAndBytes + ":" + (System.currentTimeMillis() + delay));
     }
