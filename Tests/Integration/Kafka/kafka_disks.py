@@ -99,7 +99,7 @@ def follows_the_metadata_log_to_its_file_system(folder: Path, cluster: Cluster) 
     """on the broker's host, a metadata directory outside the log directories marks the disk that it is on"""
     for name in ("data", "meta"):
         (folder / name).mkdir()
-    (folder / "meta/meta.properties").write_text("node.id=1\n")
+    (folder / "meta/meta.properties").write_text("node.id=1\ncluster.id=file\n")
     disks = f"/proc:open:0:0,{folder}/data:open:{shutil.disk_usage(folder).total}:auto"
     with started(folder, cluster) as adapter:
         cluster.tell({

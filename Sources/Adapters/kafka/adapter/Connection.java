@@ -42,7 +42,8 @@ final class Connection {
     private Admin admin;
     /** Whether a broker has ever listed the cluster. The security settings are right then. */
     private boolean wasAdmitted;
-    private boolean isRedpanda, isForCommand;
+    private boolean isForCommand;
+    private String clusterId = "";
     /** The ID of the broker that was last found at the first address; null if none was. */
     private Integer lastFound;
 
@@ -163,13 +164,16 @@ final class Connection {
             throw new IOException(bootstrap + " " + ProtocolMismatch.of(admin()).orElseThrow(() -> problem) + " in the file for " + option);
         }
         wasAdmitted = true;
-        isRedpanda = String.valueOf(cluster.clusterId().get()).startsWith("redpanda.");
+        clusterId = String.valueOf(cluster.clusterId().get());
         brokers.sort(Comparator.comparingInt(Node::id));
         return brokers;
     }
 
     /** Whether Redpanda has answered {@link #brokers}. It marks its cluster's id for this purpose. */
-    boolean isRedpanda() { return isRedpanda; }
+    boolean isRedpanda() { return clusterId.startsWith("redpanda."); }
+
+    /** The ID of the cluster that has answered {@link #brokers}. */
+    String clusterId() { return clusterId; }
 
     /** The broker beside the agent, among those that are there. */
     Node own(List<Node> brokers) {

@@ -18,10 +18,14 @@ final class DiskReport {
     static final long LARGEST = (1L << 53) - 1;
     private static final long DELETE_MILLISECONDS = 60_000;
 
+    private final Connection connection;
+    private final Devices devices = new Devices();
     private final ThrottleRights rights = new ThrottleRights();
     /** The configs that each broker has last reported. */
     private final Map<Integer, Config> configs = new HashMap<>();
     private final Map<Integer, MetadataLog> metadataLogs = new HashMap<>();
+
+    DiskReport(Connection connection) { this.connection = connection; }
 
     /** Call it after the directories were read. */
     void read(Admin admin, Map<Integer, Volumes> brokers) throws InterruptedException {
@@ -32,6 +36,7 @@ final class DiskReport {
             brokers.get(broker).take(settings);
         });
         rights.read(admin, Set.of(), false);
+        devices.read(due.stream().flatMap(broker -> brokers.get(broker).working().stream()).collect(Collectors.toSet()));
     }
 
     /** Muster's rates, by broker. */
@@ -46,8 +51,10 @@ final class DiskReport {
         Layout layout = volumes.layout();
         if (!layout.isReported) return;
         Config settings = configs.get(broker);
-        Map<String, String> marks = contract < 10 ? Map.of() : metadataLogs.computeIfAbsent(broker, MetadataLog::new).marks(layout, settings);
-        List<Object> list = layout.paths.stream().map(path -> disk(path, volumes, marks.get(path))).collect(Collectors.toList());
+        Map<String, String> marks = contract < 10 ? Map.of()
+            : metadataLogs.computeIfAbsent(broker, any -> new MetadataLog(connection.clusterId(), broker)).marks(layout, settings);
+        List<Object> list = new ArrayList<>();
+        layout.paths.forEach(path -> list.add(disk(path, volumes, marks.get(path), contract < 10 ? null : device(broker, path, layout))));
         List<Object> moves = new ArrayList<>();
         layout.future.forEach((partition, index) -> moves.add(Json.object(
             "key", List.of(partition.topic()), "partition", partition.partition(), "to", index,
@@ -61,7 +68,14 @@ final class DiskReport {
         node.put("disks", disks);
     }
 
-    private static Object disk(String path, Volumes volumes, String metadata) {
+    /** Null if it is unknown. */
+    private Long device(int broker, String path, Layout layout) {
+        LogDirDescription directory = layout.directories.get(path);
+        if (directory.error() != null) return null;
+        return devices.of(connection.clusterId(), broker, path, directory.totalBytes().getAsLong()).orElse(null);
+    }
+
+    private static Object disk(String path, Volumes volumes, String metadata, Long device) {
         LogDirDescription directory = volumes.layout().directories.get(path);
         boolean hasFailed = directory.error() != null;
         Map<String, Object> disk = Json.object(
@@ -70,6 +84,7 @@ final class DiskReport {
         if (hasFailed) disk.put("failed", true);
         if (volumes.isCordoned(path)) disk.put("cordoned", true);
         if (metadata != null) disk.put("metadata", metadata);
+        if (device != null) disk.put("device", device);
         return disk;
     }
 

@@ -65,7 +65,7 @@ final class Layout {
     /** The index of the replica's directory; null if a poll does not report it. */
     Integer disk(TopicPartition partition) { return isReported ? current.get(partition) : null; }
 
-    private static boolean hasSizes(LogDirDescription directory) {
+    static boolean hasSizes(LogDirDescription directory) {
         try {
             return directory.totalBytes().isPresent() && directory.usableBytes().isPresent();
         } catch (NoSuchMethodError earlierClient) {

@@ -47,7 +47,7 @@ final class Looks {
 
     private final Connection connection;
     private final Disks disks = new Disks();
-    private final DiskReport diskReport = new DiskReport();
+    private final DiskReport diskReport;
     private final HiddenTopics hidden = new HiddenTopics();
     private final Writes writes = new Writes();
     private final Run run = new Run();
@@ -71,6 +71,7 @@ final class Looks {
 
     Looks(Connection connection) {
         this.connection = connection;
+        diskReport = new DiskReport(connection);
         rules = new Rules(connection);
         renewal = new CordonRenewal(connection);
         throttles = new Throttles(connection, rules.minimums().versions());

@@ -1,8 +1,5 @@
 package muster.kafka;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,7 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Config;
@@ -21,12 +17,16 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 final class MetadataLog {
     private static final String UNKNOWN = "unknown";
 
+    private final String cluster;
     private final int broker;
     /** What `marks` was derived from. The file systems are examined only when that changes, because a bad disk may hang. */
     private List<Object> basis;
     private Map<String, String> marks;
 
-    MetadataLog(int broker) { this.broker = broker; }
+    MetadataLog(String cluster, int broker) {
+        this.cluster = cluster;
+        this.broker = broker;
+    }
 
     /** The `metadata` of each disk that has one, by path. `settings` is null if the broker has not reported them. */
     Map<String, String> marks(Layout layout, Config settings) {
@@ -79,10 +79,11 @@ final class MetadataLog {
         Optional<String> same = working.keySet().stream().filter(path -> Path.of(path).normalize().equals(directory)).findAny();
         if (same.isPresent()) return Map.of(same.get(), kind);
         Map<String, String> found = new HashMap<>();
-        Optional<Object> device = Volumes.device(directory, directory.toFile().getTotalSpace());
-        boolean isLocal = device.isPresent() && belongsToBroker(directory);
+        LocalDirectory local = new LocalDirectory(directory);
+        Optional<Long> device = local.device;
+        boolean isLocal = device.isPresent() && local.belongsTo(cluster, broker);
         working.forEach((path, capacity) -> {
-            Optional<Object> other = device.isPresent() ? Volumes.device(Path.of(path), capacity) : Optional.empty();
+            Optional<Long> other = device.isPresent() ? LocalDirectory.device(Path.of(path), capacity) : Optional.empty();
             Path disk = Path.of(path).normalize();
             if (isLocal && other.isPresent()) {
                 if (other.equals(device)) found.put(path, kind);
@@ -93,17 +94,6 @@ final class MetadataLog {
             }
         });
         return found;
-    }
-
-    /** Another host may have the same paths. */
-    private boolean belongsToBroker(Path directory) {
-        Properties properties = new Properties();
-        try (InputStream file = Files.newInputStream(directory.resolve("meta.properties"))) {
-            properties.load(file);
-        } catch (IOException | IllegalArgumentException unreadable) {
-            return false;
-        }
-        return Integer.toString(broker).equals(properties.getProperty("node.id"));
     }
 
     /** Whether two directories share a parent that not all log directories have. That may be where their disk is mounted. */

@@ -43,7 +43,7 @@ final class Overview {
     private final Connection connection;
     private final Rules rules;
     private final HiddenTopics hidden = new HiddenTopics();
-    private final DiskReport diskReport = new DiskReport();
+    private final DiskReport diskReport;
     private final List<String> unseen = new ArrayList<>();
     private long hiddenCount;
     private List<Node> brokers = List.of();
@@ -68,6 +68,7 @@ final class Overview {
 
     Overview(Connection connection) {
         this.connection = connection;
+        diskReport = new DiskReport(connection);
         rules = new Rules(connection);
         rules.minimums().share((resource, settings) -> {
             throttles.take(resource, settings);
@@ -302,7 +303,7 @@ final class Overview {
             nodes.put(broker.idString(), node);
             if (broker.rack() != null && !broker.rack().isEmpty()) node.put("rack", broker.rack());
             Volumes own = volumes(broker.id());
-            Map<String, Object> room = own.room();
+            Map<String, Object> room = own.room(contract);
             if (room != null) node.put("room", room);
             if (own.areCordoned()) node.put("drained", true);
             if (!own.failed().isEmpty()) node.put("failedDisks", own.failed());

@@ -104,7 +104,7 @@ final class Rules {
             look.put("forgetEach", controllerRemovals(own));
         }
         if (own.rack() != null && !own.rack().isEmpty()) look.put("rack", own.rack());
-        Map<String, Object> room = volumes.room();
+        Map<String, Object> room = volumes.room(contract);
         if (room != null) look.put("room", room);
         if (!volumes.failed().isEmpty()) look.put("failedDisks", volumes.failed());
         look.put("watched", controllers.watched(contract));

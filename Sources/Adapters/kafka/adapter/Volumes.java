@@ -1,9 +1,7 @@
 package muster.kafka;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -20,11 +18,6 @@ import org.apache.kafka.clients.admin.LogDirDescription;
 
 /** The own broker's log directories: which have failed, which take new replicas, and how much room they have. */
 final class Volumes {
-    /** Kafka measures its directories one after the other. So two on one file system differ by what was written in between. */
-    private static final long WRITTEN_MEANWHILE = 16 << 20;
-
-    /** The device of each directory; empty if the adapter cannot see the directory. Asked once, because a bad disk may hang. */
-    private final Map<String, Optional<Object>> devices = new HashMap<>();
     private final List<String> failed = new ArrayList<>();
     private final Map<String, LogDirDescription> open = new TreeMap<>();
     private final Map<String, LogDirDescription> cordoned = new TreeMap<>();
@@ -77,9 +70,14 @@ final class Volumes {
     /** The directories that only the broker's flag calls cordoned. */
     List<String> unlistedCordons() { return cordons(path -> !cordons.has(path)); }
 
-    List<String> paths() {
+    List<String> working() {
         List<String> paths = new ArrayList<>(open.keySet());
         paths.addAll(cordoned.keySet());
+        return paths;
+    }
+
+    List<String> paths() {
+        List<String> paths = working();
         paths.addAll(failed);
         return paths;
     }
@@ -95,41 +93,19 @@ final class Volumes {
     boolean areCordoned() { return open.isEmpty() && !cordoned.isEmpty(); }
 
     /**
-     * The `room` of a look; null if Kafka does not tell, as before 3.3. Kafka fills the file systems that take new replicas evenly, whatever
-     * their free space. So each counts as the one that is 85 % full first.
+     * The `room` of a poll; null if Kafka does not tell, as before 3.3, or if the poll has `disks`, from which Muster derives it. Before
+     * contract 9, only the directory that is 85 % full first counts, because the others may share its file system.
      */
-    Map<String, Object> room() {
-        List<FileSystem> counted = new ArrayList<>();
-        for (Map.Entry<String, LogDirDescription> directory : (areCordoned() ? cordoned : open).entrySet()) {
-            FileSystem found = measure(directory.getKey(), directory.getValue());
-            if (found == null) return null;
-            if (counted.stream().noneMatch(found::isSame)) counted.add(found);
-        }
-        FileSystem first = counted.stream().min(Comparator.comparingLong(FileSystem::spare)).orElse(null);
-        if (first == null || first.capacity == 0) return null;
-        // Kafka reports the largest number for a file system without a limit.
-        long most = Long.MAX_VALUE / counted.size();
-        return Json.object("capacity", Math.min(first.capacity, most) * counted.size(), "free", Math.min(first.free, most) * counted.size());
+    Map<String, Object> room(long contract) {
+        if (contract >= 9 && layout.isReported) return null;
+        Collection<LogDirDescription> counted = (areCordoned() ? cordoned : open).values();
+        if (!counted.stream().allMatch(Layout::hasSizes)) return null;
+        return counted.stream().min(Comparator.comparingLong(Volumes::spare)).filter(first -> first.totalBytes().getAsLong() > 0)
+            .map(first -> Json.object("capacity", first.totalBytes().getAsLong(), "free", first.usableBytes().getAsLong())).orElse(null);
     }
 
-    private FileSystem measure(String path, LogDirDescription directory) {
-        try {
-            if (directory.totalBytes().isEmpty() || directory.usableBytes().isEmpty()) return null;
-        } catch (NoSuchMethodError earlierClient) {
-            return null;
-        }
-        long capacity = directory.totalBytes().getAsLong();
-        Optional<Object> device = devices.computeIfAbsent(path, unknown -> device(Path.of(path), capacity));
-        return new FileSystem(device, capacity, directory.usableBytes().getAsLong());
-    }
-
-    /** In another container the same path may be another directory. Then its file system is unlikely to have the same size. */
-    static Optional<Object> device(Path path, long capacity) {
-        try {
-            return path.toFile().getTotalSpace() == capacity ? Optional.of(Files.getAttribute(path, "unix:dev")) : Optional.empty();
-        } catch (IOException unreadable) {
-            return Optional.empty();
-        }
+    private static long spare(LogDirDescription directory) {
+        return directory.usableBytes().getAsLong() - directory.totalBytes().getAsLong() / 20 * 3;
     }
 
     /** Whether the broker enforces a cordon of the directory; empty with a client before 4.3. */
@@ -138,27 +114,6 @@ final class Volumes {
             return Optional.of(directory.isCordoned());
         } catch (NoSuchMethodError earlierClient) {
             return Optional.empty();
-        }
-    }
-
-    /** What is known of the file system of a directory. */
-    private static final class FileSystem {
-        final Optional<Object> device;
-        final long capacity;
-        final long free;
-
-        FileSystem(Optional<Object> device, long capacity, long free) {
-            this.device = device;
-            this.capacity = capacity;
-            this.free = free;
-        }
-
-        long spare() { return free - capacity / 20 * 3; }
-
-        /** Without devices, two disks with the same figures count as one: too little room is the harmless mistake. */
-        boolean isSame(FileSystem other) {
-            if (device.isPresent() && other.device.isPresent()) return device.equals(other.device);
-            return capacity == other.capacity && Math.abs(free - other.free) <= WRITTEN_MEANWHILE;
         }
     }
 }
