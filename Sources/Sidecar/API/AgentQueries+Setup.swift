@@ -26,7 +26,8 @@ extension SetupRecord {
         }
         confinements = Self.confinements(in: view, look)
         guard let look else { return }
-        if let room = look.rules.room, room.capacity > 0 {
+        let derived = look.rules.disks.flatMap { BrokerDisks.unguidedRooms(of: [(look.heading.node, $0)], in: look)[0] }
+        if let room = derived ?? look.rules.room, room.capacity > 0 {
             disk = SetupRecord.Disk(size: room.capacity, free: room.free, reserve: room.reserve)
         }
         let metadata = look.watched.first { $0.id.kind == WatchedGroup.quorum }

@@ -54,7 +54,7 @@ package struct AdapterFinding: Hashable, Encodable, Sendable {
             "needs", !look.groups.contains { $0.votes == BrokerLook.Group.Votes.none && $0.needs == nil },
             for: .stopIsSafe, otherwise: "a stop may leave a group with too few in-sync replicas for writes")
         need(
-            "room", look.rules.room != nil, for: .noHarm,
+            "room", look.rules.room != nil || look.disks != nil, for: .noHarm,
             otherwise: "a copy may fill a disk, unless node.capacity is set")
         need(
             "bytes", look.groups.isEmpty || look.groups.contains { $0.bytes != nil }, for: .noHarm,

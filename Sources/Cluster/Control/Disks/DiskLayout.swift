@@ -140,10 +140,10 @@ struct DiskLayout {
         for disk in disks.indices { disks[disk].used += coming[volumes[disk]] }
     }
 
-    /// Whether two directories are on one file system. From another host, that shows only in that they report the same
-    /// space, which has the replicas of both.
+    /// Whether two directories share their space: they have one device, or they report the same space, and that has the
+    /// replicas of both. Only the latter shows from another host, and for subvolumes.
     private func isShared(_ one: Int, _ other: Int, held: [UInt64]) -> Bool {
-        if let first = report.list[one].device, let second = report.list[other].device { return first == second }
+        if let device = report.list[one].device, device == report.list[other].device { return true }
         let (first, second): (DiskUse, DiskUse) = (disks[one], disks[other])
         // The broker measures one after the other.
         let slack: UInt64 = min(16 << 20, first.capacity / 200)

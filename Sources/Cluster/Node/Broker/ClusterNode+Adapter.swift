@@ -81,7 +81,9 @@ extension ClusterNode {
         let volatileGroups = polledBroker?.volatileGroups
         let rules = changes.rules ?? polledBroker?.look?.rules ?? BrokerRules()
         // Until the first report the room lacks the node's replicas. Adding them is no rise that has to last.
-        if polledBroker?.hasReported == false, rules.room != nil, !NodeMutant.keepsFirstRoom.isActive {
+        if polledBroker?.hasReported == false, rules.room != nil || rules.disks != nil,
+            !NodeMutant.keepsFirstRoom.isActive
+        {
             roomWatch = RoomWatch()
         }
         let isOwnCluster = !isOfOtherCluster(rules)
