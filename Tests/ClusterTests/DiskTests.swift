@@ -100,7 +100,7 @@ import Testing
     }
 
     @Test func aNewDiskGetsItsPartOfEachTopic() {
-        let replicas = (0..<60).map { (bytes: $0 < 12 ? 40_000_000 : 15_000_000 as UInt64, disk: $0 % 2) }
+        let replicas = (0..<60).map { (bytes: UInt64($0 < 12 ? 40_000_000 : 15_000_000), disk: Int($0) % 2) }
         let capacities = [UInt64](repeating: 1_000_000_000, count: 3)
         let planner = balanced(layout(capacities: capacities, replicas: replicas) { $0 < 12 ? "large" : "small" })
         #expect(!planner.isUneven)
