@@ -94,7 +94,8 @@ struct Diagnoser: BrokerEvidence {
         if role == .learner, let report, row.holders[report].report.group.index < group.index {
             replica.condition = max(replica.condition, .catchingUp)
         }
-        if node.presence == .gone || node.presence == .brokerLost {
+        // If all its replicas were on a failed disk, the other brokers take the node for lost.
+        if node.presence == .gone || node.presence == .brokerLost && !(node.isRebuildingDisk && report == nil) {
             replica.condition = .unreached
         } else if let since = replica.missingSince, node.hasReported, replica.condition != .inSync {
             let delay = node.isRebuildingDisk ? configuration.stabilize : configuration.lossDelay(of: role)

@@ -23,7 +23,7 @@ struct NodeDiagnosis: Equatable, Codable {
     /// Whether its agent runs, and has reported all that the broker holds.
     var hasReported = false
     var hasFailedDisk = false
-    /// ``DiskFacts/isRebuilding``
+    /// ``DiskFacts/isRebuilding``, while its broker responds.
     var isRebuildingDisk: Bool = false
     var hasFailedCopy = false
     var isFull = false
@@ -49,7 +49,7 @@ extension Situation {
         NodeDiagnosis(
             standing: entry.standing, presence: presence(of: entry), state: node(for: entry, isTarget: true)?.state,
             hasReported: entry.isPresent && entry.hasReported, hasFailedDisk: entry.hasFailedDisk,
-            isRebuildingDisk: entry.attributes?.facts.disks?.isRebuilding == true,
+            isRebuildingDisk: entry.attributes?.facts.disks?.isRebuilding == true && !entry.isBrokerAbsent,
             hasFailedCopy: hasFailed(entry), isFull: entry.isFull, isFlapping: isFlapping(entry),
             isAwaited: awaitedUntil(entry) != nil, isLostAsTarget: isLostAsTarget(entry), isGivenUp: isGivenUp(entry),
             isRelieved: isRelieved(entry),
