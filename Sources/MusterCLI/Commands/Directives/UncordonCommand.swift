@@ -66,14 +66,19 @@ struct UncordonCommand: AsyncParsableCommand {
                 member.brokerCordoned == true || ordered.contains { $0.node == member.name && $0.action != .uncordon }
             }
             if names.isEmpty { Terminal.say("none of these nodes is drained, cordoned or in maintenance") }
-            let cordoned = try await client.members().filter { $0.brokerCordoned == true }.map(\.name).filter(
+            let members = try await client.members()
+            let cordoned = members.filter { $0.brokerCordoned == true }.map(\.name).filter(
                 names.contains)
             let others = names.filter { !cordoned.contains($0) }
             try await Directing.run(others.map { DirectiveRequest(.uncordon, node: $0) }, client, options) { name in
                 "\(name) is eligible for leaders and replicas again"
             }
-            // Muster's own operations end even if Kafka keeps its cordon. There may be none, which the agent refuses.
-            for name in cordoned { _ = try? await client.direct(DirectiveRequest(.uncordon, node: name)) }
+            // Muster's own operations and waits end even if Kafka keeps its cordon.
+            let held = cordoned.isEmpty ? [] : try await client.status().coordination.holds.compactMap(\.subject)
+            for member in members where cordoned.contains(member.name) {
+                guard member.scheduling != "up" || held.contains(member.name) else { continue }
+                _ = try? await client.direct(DirectiveRequest(.uncordon, node: member.name))
+            }
             for name in cordoned { try await liftBrokerCordon(of: name, client) }
         }
     }
