@@ -171,6 +171,7 @@ import Testing
         var bench = LedgerBench()
         (bench.rules.alarms, bench.rules.failedDisks) = (["disk", "memory"], ["/data/b"])
         bench.rules.unseen = [String(repeating: "ä", count: 200)]
+        bench.rules.room = BrokerRules.Room(capacity: 100, free: 1)
         bench.watched = [
             Self.watched("behind", ["r1": 0, "r2": 0, "r3": 7], leader: "r1"),
             Self.watched("lost", ["r1": 0, "r2": nil]),
@@ -187,7 +188,7 @@ import Testing
         #expect(Set(heard.troubles.complaints.map(\.kind)) == Set(BrokerComplaint.Kind.allCases) && heard.tags.isEmpty)
         let texts: Set = [
             "disk, memory", "/data/b", String(repeating: "ä", count: 50), "consumer lost", "consumer short (r3)",
-            "consumer behind (r3)", "far", "3 s", "r4",
+            "consumer behind (r3)", "far", "3 s", "r4", "the disk",
         ]
         #expect(Set(heard.troubles.complaints.map(\.text)) == texts)
     }
