@@ -62,6 +62,15 @@ def reads_back_uncordons(folder: Path, cluster: Cluster) -> None:
     command.adapter.end()
 
 
+def opens_a_whole_broker(folder: Path, cluster: Cluster) -> None:
+    """the uncordon of `*` lifts every cordon, also that of a broker with one directory"""
+    command = Command(folder)
+    for facts, cordon in (({"disks.1": TWO}, "*"), ({"disks.1": TWO}, "/x/a,/x/b"), ({}, "*")):
+        configure(cluster, dict(facts), {"cordon.1": cordon})
+        expect(f"{cordon} with {facts}", (request(command.adapter, uncordon=["*"]), settings(cluster)), ({}, {}))
+    command.adapter.end()
+
+
 def sees_cordons_after_a_restart(folder: Path, cluster: Cluster) -> None:
     """a directory that cordoned.log.dirs names is cordoned although the broker does not flag it, until the poll after its uncordon"""
     with started(folder, cluster) as adapter:
@@ -137,4 +146,6 @@ def reads_back_rates(folder: Path, cluster: Cluster) -> None:
     adapter.end()
 
 
-TESTS = [reads_back_cordons, reads_back_uncordons, sees_cordons_after_a_restart, renews_cordons, overrides_static_rates, reads_back_rates]
+TESTS = [
+    reads_back_cordons, reads_back_uncordons, opens_a_whole_broker, sees_cordons_after_a_restart, renews_cordons, overrides_static_rates,
+    reads_back_rates]
