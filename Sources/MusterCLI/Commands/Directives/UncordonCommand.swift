@@ -87,6 +87,7 @@ struct UncordonCommand: AsyncParsableCommand {
     private func liftBrokerCordon(of name: String, _ client: MusterClient) async throws {
         let request = DiskRequest(.uncordon, node: name, disk: DiskName.all)
         try await MusterClient.ordering { try await client.directDisk(request, flags: []) }
+        Terminal.say("waiting for the broker on \(name) to clear its cordoned.log.dirs")
         let deadline = ContinuousClock.now + .seconds(40)
         while try await client.members().contains(where: { $0.name == name && $0.brokerCordoned == true }) {
             guard .now < deadline else {
