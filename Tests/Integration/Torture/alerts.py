@@ -8,6 +8,7 @@ LIMITS = {
     "MusterMemberDead": (r'muster_members\{.*state="dead"', 0, 60), "MusterMemberFlapping": ("muster_member_flaps_total", 3, 0),
     "MusterPartitionsTakeNoWrites": ("muster_unavailable_partitions", 0, 120),
     "MusterPartitionsUnderReplicated": ("muster_under_replicated_partitions", 0, 1800),
+    "MusterDiskInDanger": (r'muster_warnings\{.*rule="disk-(nearly-full|failed)"', 0, 120),
     "MusterPlansStalled": (r'muster_balancer_state\{.*state="stalled"', 0, 600),
     "MusterPlansPaused": (r'muster_balancer_state\{.*state="paused"|muster_holds\{.*rule="(paused|rolled-back)"', 0, 43200),
     "MusterMovesFail": (r'muster_moves_total\{.*result="(failed|stalled)"', 3, 0), "MusterWarning": ("muster_warnings", 0, 600)}
