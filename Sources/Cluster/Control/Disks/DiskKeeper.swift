@@ -11,8 +11,8 @@ struct DiskKeeper: Codable {
         var permission: DiskMover.Permission
         /// Whether an operator has approved balancing.
         var isApproved: Bool = false
-        /// For how long disks must be uneven to be balanced without approval; nil if only those are that have
-        /// one which is about to fill.
+        /// For how long disks must be uneven to be balanced without approval; nil if that always needs approval.
+        /// The relief of a disk that is about to fill waits for neither.
         var patience: Nanoseconds?
         /// Whether no replica moves between nodes.
         var isQuiet: Bool

@@ -135,9 +135,7 @@ extension ClusterNode {
         describe(look, unreported: output.unreported.count + look.heading.hidden, at: now)
         followRoll(hasLooked: true, at: now)
         output.needsFreshLook = needsFreshLook
-        if watchesForAbsence || diskKeeper?.facts.work == .running || polledBroker?.uncordonedAt != nil {
-            output.isPaced = true
-        }
+        if watchesForAbsence || diskKeeper?.facts.work == .running { output.isPaced = true }
     }
 
     /// Tells the other members that this node's reports may be out of date.
