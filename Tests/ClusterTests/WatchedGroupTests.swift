@@ -193,6 +193,20 @@ import Testing
         #expect(Set(heard.troubles.complaints.map(\.text)) == texts)
     }
 
+    @Test func aFullDiskIsHarmlessOnlyIfAllItsGroupsReserveTheirSpace() {
+        func complaints(_ groups: [Look.Group]) -> [BrokerComplaint.Kind] {
+            var bench = LedgerBench()
+            bench.rules.room = BrokerRules.Room(capacity: 100, free: 1)
+            bench.look(groups)
+            return bench.ledger.complaints.map(\.kind)
+        }
+        var bounded = LedgerBench.group(["r1": 0, "r2": 0], topic: "bounded")
+        bounded.reserves = 1_000
+        let elsewhere = LedgerBench.group(["r2": 0, "r3": 0], leader: "r2", topic: "elsewhere")
+        #expect(complaints([bounded, elsewhere]) == [])
+        #expect(complaints([bounded, LedgerBench.group(["r1": 0, "r2": 0])]) == [.fullDisk])
+    }
+
     @Test func aComplaintHasNoControlCharacters() {
         #expect(BrokerComplaint(.alarm, text: "a\u{1B}[2J\n\u{9B}b").text == "a[2Jb")
     }

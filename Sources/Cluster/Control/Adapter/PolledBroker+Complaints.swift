@@ -11,7 +11,7 @@ extension PolledBroker {
 
     /// What the broker says is wrong with its node.
     ///
-    /// - Complexity: O(watched groups)
+    /// - Complexity: O(watched groups), and O(groups) while a disk is nearly full
     var complaints: [BrokerComplaint] {
         guard isAnswering, let look else { return [] }
         let witness = Witness(
@@ -21,7 +21,14 @@ extension PolledBroker {
             .otherCluster, about: look.heading.isOfOtherCluster ? [look.rules.cluster ?? ""] : [])
         // A broker's own agent knows better, if it can poll.
         let late = BrokerComplaint(.lateBroker, about: (look.heading.late ?? []).filter { !hasSpeakingAgent($0) })
-        return look.rules.complaints + watched + [other, late].compactMap(\.self)
+        let own = look.rules.complaints.filter { $0.kind != .fullDisk || !Self.isAllReserved(in: look) }
+        return own + watched + [other, late].compactMap(\.self)
+    }
+
+    /// Whether every group on the node's disk has reserved its space. Together they may fill it without harm.
+    private static func isAllReserved(in look: Look) -> Bool {
+        let stored = look.groups.filter { $0.member(look.heading.node) != nil && $0.isVolatile != true }
+        return !stored.isEmpty && stored.allSatisfy { $0.reserves != nil }
     }
 
     /// The watched groups of a new look that applications are still creating, or that elect a leader, in order.

@@ -155,8 +155,6 @@ extension BrokerRules {
     }
 
     private var fullDisks: [String] {
-        // Where groups reserve their space on the nodes, they may fill all of it without harm.
-        guard limits?.contains(where: { $0.node != nil }) != true else { return [] }
         guard let disks else { return room?.isNearlyFull == true ? ["the disk"] : [] }
         return disks.list.filter { !$0.isFailed && Room(capacity: $0.capacity, free: $0.free).isNearlyFull }.map(\.path)
     }
