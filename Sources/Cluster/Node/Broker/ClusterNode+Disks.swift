@@ -5,6 +5,8 @@ import SWIM
 extension ClusterNode {
     /// How often a cordon is requested that the broker does not show. It may not support any.
     private static let cordonInterval: Nanoseconds = .seconds(30)
+    /// How long the uncordon of a whole broker is tried. Later it might lift a cordon that is newer than the order.
+    private static let uncordonPatience: Nanoseconds = .seconds(120)
 
     /// Handles the disks of a poll. Returns what the node publishes of them; nil if the broker has only one.
     mutating func followDisks(in look: Look, at now: Instant) -> DiskFacts? {
@@ -114,7 +116,7 @@ extension ClusterNode {
         return change
     }
 
-    /// Ends the uncordons that the last poll shows, and the drains of disks that the broker no longer has.
+    /// Ends the uncordons that the last poll shows or that have expired, and the drains of disks that the broker no longer has.
     mutating func endDiskOrders(at now: Instant, into effects: inout ClusterEffects) {
         guard polledBroker?.isAnswering == true, !isSilent else { return }
         let disks: [BrokerDisks.Disk] = polledBroker?.look?.rules.disks?.list ?? []
@@ -122,9 +124,15 @@ extension ClusterNode {
             let disk: BrokerDisks.Disk? = disks.first { $0.path == record.diskOrder?.disk.path }
             let isAll = record.diskOrder?.disk.path == DiskName.all
             let isCordoned = isAll ? polledBroker?.look?.heading.isDrained : disk?.isCordoned
-            guard isCordoned == nil || record.diskOrder?.isDrain == false && isCordoned == false else { continue }
-            let text = isCordoned == nil ? "the disk is removed" : "the disk is open"
-            _ = orders.end(record, because: EndingCode.done.reason(text), at: now)
+            let ending: Reason
+            if isCordoned == nil || record.diskOrder?.isDrain == false && isCordoned == false {
+                ending = EndingCode.done.reason(isCordoned == nil ? "the disk is removed" : "the disk is open")
+            } else if isAll, record.age(at: now) >= Self.uncordonPatience {
+                ending = EndingCode.void.reason("the broker has not lifted its cordon in time")
+            } else {
+                continue
+            }
+            _ = orders.end(record, because: ending, at: now)
             keepDirectives(isOwn: true, at: now, into: &effects)
         }
     }

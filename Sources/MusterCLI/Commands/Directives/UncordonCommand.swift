@@ -92,7 +92,7 @@ struct UncordonCommand: AsyncParsableCommand {
         while try await client.members().contains(where: { $0.name == name && $0.brokerCordoned == true }) {
             guard .now < deadline else {
                 throw CommandFailure(
-                    "the broker on \(name) is still cordoned, and its agent keeps trying: for the cause, run this "
+                    "the broker on \(name) is still cordoned, and its agent tries for two minutes in all: for the cause, run this "
                         + "command with the broker's ID and --bootstrap-server", status: Exit.timedOut)
             }
             try await Task.sleep(for: .milliseconds(200))
