@@ -83,17 +83,22 @@ struct UncordonCommand: AsyncParsableCommand {
         }
     }
 
+    /// Whether a node's broker is known to have no cordon. An agent that has gone, or has not polled yet, shows none either.
+    static func isOpen(_ name: String, among members: [MemberRecord]) -> Bool {
+        members.contains { $0.name == name && $0.state == .alive && $0.broker != nil && $0.brokerCordoned != true }
+    }
+
     /// Returns once the broker reports that.
     private func liftBrokerCordon(of name: String, _ client: MusterClient) async throws {
         let request = DiskRequest(.uncordon, node: name, disk: DiskName.all)
         try await MusterClient.ordering { try await client.directDisk(request, flags: []) }
         Terminal.say("waiting for the broker on \(name) to clear its cordoned.log.dirs")
         let deadline = ContinuousClock.now + .seconds(40)
-        while try await client.members().contains(where: { $0.name == name && $0.brokerCordoned == true }) {
+        while !Self.isOpen(name, among: try await client.members()) {
             guard .now < deadline else {
                 throw CommandFailure(
-                    "the broker on \(name) is still cordoned, and its agent tries for two minutes in all: for the cause, run this "
-                        + "command with the broker's ID and --bootstrap-server", status: Exit.timedOut)
+                    "the broker on \(name) has not confirmed that. Its agent tries for two minutes; for the cause, "
+                        + "run this command with the broker's ID and --bootstrap-server", status: Exit.timedOut)
             }
             try await Task.sleep(for: .milliseconds(200))
         }
