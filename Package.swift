@@ -70,9 +70,7 @@ let package = Package(
         .executable(name: "muster-nats", targets: ["NATSAdapterProgram"]),
     ],
     traits: [
-        .trait(name: "TLS", description: "HTTPS for the agent's API and for MusterClient. Compiles swift-nio-ssl."),
-        .trait(
-            name: "Mutants", description: "Bugs that can be switched on, for testing the tests. Never for production."),
+        .trait(name: "TLS", description: "HTTPS for the agent's API and for MusterClient. Compiles swift-nio-ssl.")
     ],
     dependencies: [
         // The man page and some tests read its experimental help dump, which a minor release may change.

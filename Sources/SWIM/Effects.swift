@@ -86,7 +86,7 @@ public struct Effects: ~Copyable {
 
     /// Adds a change of an absent member that was never present here.
     mutating func publish(ofStranger event: MembershipEvent) {
-        if !MembershipMutant.hidesTombstones.isActive { strangerEvents.append((events.count, event)) }
+        strangerEvents.append((events.count, event))
     }
 
     /// Whether there are any ``listChanges``.

@@ -17,7 +17,7 @@ extension Membership {
 
     /// A packet has arrived. Call it before its claims are applied.
     mutating func noteContact(by kind: MessageKind, with sender: Sender, slot: Int?, into effects: inout Effects) {
-        if kind == .ack || kind == .nack || kind == .page || MembershipMutant.anyPacketIsContact.isActive {
+        if kind == .ack || kind == .nack || kind == .page {
             noteAnswer(of: sender, slot: slot, into: &effects)
         } else if contact.isLost || !contact.wasAnswered && hasDoubts {
             callBack(sender, into: &effects)
@@ -46,17 +46,16 @@ extension Membership {
     private mutating func regainContact(into effects: inout Effects) {
         for slot in unsharedSuspects { withdrawVerdict(on: slot, into: &effects) }
         // Its pings may all have been sent before the network was back.
-        if !MembershipMutant.spreadsLonelySuspicions.isActive { probing.current?.isInconclusive = true }
+        probing.current?.isInconclusive = true
         contact.isLost = false
     }
 
     /// Whether the claim about a member is one that no packet may carry: a doubtful death, or a suspicion that only this
     /// member has, from a time in which nobody answered it.
     func isKeptBack(_ slot: Int) -> Bool {
-        if table.records[slot].isDoubtful { return !MembershipMutant.spreadsDoubtfulDeaths.isActive }
+        if table.records[slot].isDoubtful { return true }
         guard contact.isLost, let suspicion = table.suspicion(of: slot) else { return false }
         return suspicion.since > contact.since && isOnlyAccuser(of: slot)
-            && !MembershipMutant.spreadsLonelySuspicions.isActive
     }
 
     func isOnlyAccuser(of slot: Int) -> Bool {

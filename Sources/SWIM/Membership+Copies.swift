@@ -14,7 +14,6 @@ extension Membership {
         let record = table.records[slot]
         return informant?.id == update.id && record.state.isPresent && update.endpoint != record.endpoint
             && update.incarnation.bootEpoch > record.incarnation.bootEpoch
-            && !MembershipMutant.copiesAreBelieved.isActive
     }
 
     /// Starts that check. Of several claims for one identity, the latest start counts.
@@ -88,7 +87,7 @@ extension Membership {
     mutating func seekOriginal(
         named name: String, _ incarnation: Incarnation, at endpoint: Endpoint, into effects: inout Effects
     ) {
-        guard !isInDoubt, !MembershipMutant.copiesAreBelieved.isActive else { return }
+        guard !isInDoubt else { return }
         // Both started within the same second. The original ignores packets of its own boot epoch, so take the next
         // one.
         if incarnation.bootEpoch == table.records[0].incarnation.bootEpoch {

@@ -32,7 +32,6 @@ extension Membership {
 
     /// Takes the members that an earlier process has saved.
     package mutating func recall(_ members: [FormerMember], at now: Instant) {
-        guard !MembershipMutant.forgetsFormerMembers.isActive else { return }
         let unlisted = members.prefix(Doubts.formerLimit).filter { table.slot(of: $0.member.id) == nil }
         doubts.former = unlisted.filter { $0.member.state != .left }
         (doubts.departed, doubts.recalledAt) = (unlisted.filter { $0.member.state == .left }, now)
@@ -48,8 +47,7 @@ extension Membership {
         if contact.isLost {
             doubts.isCutOff = true
         } else if isUnconfirmed, !table.peers.isEmpty, configuration.suspicionConfirmations > 0,
-            configuration.features.contains([.suspicionAwareness, .antiEntropy, .piggyback]),
-            !MembershipMutant.trustsItsOwnAccusation.isActive
+            configuration.features.contains([.suspicionAwareness, .antiEntropy, .piggyback])
         {
             beginCatchingUp(since: clock)
         } else {
@@ -78,11 +76,6 @@ extension Membership {
 
     private mutating func endCutOff(through sender: Sender, into effects: inout Effects) {
         (doubts.isCutOff, doubts.checks) = (false, [])
-        if MembershipMutant.forgetsDoubtfulMembers.isActive {
-            for slot in table.dead.map({ Int($0) }) where table.records[slot].isDoubtful {
-                forget(slot, into: &effects)
-            }
-        }
         healing.preferred.removeAll()
         guard reconciliation.pull.map({ !$0.isJoin }) ?? true else { return }
         let sequence = nextSequence()
@@ -107,7 +100,7 @@ extension Membership {
     /// The list is not to be trusted until it has been compared with another one.
     mutating func beginCatchingUp(since: Instant) {
         doubts.lastAbsence = min(since, clock)...clock
-        guard configuration.features.contains(.antiEntropy), !MembershipMutant.skipsCatchingUp.isActive else { return }
+        guard configuration.features.contains(.antiEntropy) else { return }
         doubts.catchUp = Doubts.CatchUp(
             sequence: lastSequence, until: clock + Doubts.catchUpPeriods * configuration.probeInterval)
     }

@@ -50,7 +50,7 @@ extension Membership {
     /// member that has missed some of them would wait for its own timer.
     mutating func announceVerdict(on slot: Int, after suspicion: Suspicion, into effects: inout Effects) {
         guard configuration.features.contains(.burstGossip), !contact.isLost, isConfirmed(suspicion),
-            suspicion.accusers.contains(table.records[0].id), !MembershipMutant.gossipsVerdicts.isActive,
+            suspicion.accusers.contains(table.records[0].id),
             limits.verdicts.allow(0, at: clock, period: configuration.probeInterval)
         else { return }
         let (id, incarnation) = (table.records[slot].id, table.records[slot].incarnation)

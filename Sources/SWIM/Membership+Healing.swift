@@ -3,7 +3,6 @@ extension Membership {
     /// Schedules contacts while there is a dead member or a seed to contact.
     mutating func armHealing() {
         guard healing.nextRound == nil, configuration.features.contains(.healing), leaving == nil,
-            !MembershipMutant.noHealing.isActive,
             joining.isComplete, !table.dead.isEmpty || joining.hasContacts
         else { return }
         healing.nextRound = nextHealingRound
@@ -62,9 +61,7 @@ extension Membership {
         contactDead(slot, into: &effects)
         // Comparisons of lists cover only present members. So the death is sent once more: a member that knows of a
         // leave or a removal then corrects this one.
-        if !table.records[slot].isDoubtful, !MembershipMutant.missesRemovals.isActive {
-            queue.repeatOnce(slot, limit: retransmitLimit)
-        }
+        if !table.records[slot].isDoubtful { queue.repeatOnce(slot, limit: retransmitLimit) }
     }
 
     /// Asks to join at an address, unless a present member has it. Returns whether it has asked.
@@ -89,7 +86,7 @@ extension Membership {
     private mutating func contactDead(_ slot: Int, into effects: inout Effects) {
         let record = table.records[slot]
         // The member that has this address now could not decrypt the packet.
-        guard !isTaken(record.endpoint) || MembershipMutant.writesToFormerTenants.isActive else { return }
+        guard !isTaken(record.endpoint) else { return }
         let sequence = nextSequence()
         healing.note(Healing.Contact(sequence: sequence, id: record.id))
         statistics.healingContacts &+= 1

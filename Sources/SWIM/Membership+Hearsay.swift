@@ -7,7 +7,7 @@
 extension Membership {
     /// Whether a claim about a listed member comes from another one, although only the member itself can make it.
     func isHearsay(_ update: Update, of slot: Int, from reader: borrowing PacketReader) -> Bool {
-        guard provesSenders, informant?.id != update.id else { return false }
+        guard configuration.provesSenders, informant?.id != update.id else { return false }
         let record = table.records[slot]
         switch update.state {
         case .alive:
@@ -23,8 +23,6 @@ extension Membership {
             return record.state.isPresent
         }
     }
-
-    var provesSenders: Bool { configuration.provesSenders && !MembershipMutant.believesHearsay.isActive }
 
     /// Asks the member itself.
     mutating func look(into hearsay: Update, of slot: Int, into effects: inout Effects) {

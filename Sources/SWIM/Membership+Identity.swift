@@ -49,7 +49,6 @@ extension Membership {
     /// Handles a claim about this member. Only this member raises its incarnation, and only if the claim would override
     /// its own.
     mutating func refute(_ update: Update, into effects: inout Effects) {
-        guard !MembershipMutant.noRefutation.isActive else { return }
         let own = table.records[0].incarnation
         guard update.incarnation.bootEpoch <= own.bootEpoch else {
             // A claim with an address tells of another process of this identity. One without is only an accusation,
@@ -61,7 +60,7 @@ extension Membership {
             }
             return
         }
-        let isCurrent = update.incarnation >= own || MembershipMutant.refutesStaleAccusations.isActive
+        let isCurrent = update.incarnation >= own
         let isAccusation = update.state != .alive && isCurrent
         guard isAccusation || update.incarnation > own else { return }
         if update.state == .dead { wasAwayAt = clock }
@@ -84,9 +83,7 @@ extension Membership {
     /// Refutes a claim by taking the incarnation above it.
     mutating func raiseIncarnation(above incarnation: Incarnation, into effects: inout Effects) {
         pendingRefutation = nil
-        guard incarnation >= table.records[0].incarnation || MembershipMutant.refutesStaleAccusations.isActive else {
-            return
-        }
+        guard incarnation >= table.records[0].incarnation else { return }
         raise(to: max(incarnation, table.records[0].incarnation).next, into: &effects)
     }
 
@@ -96,7 +93,6 @@ extension Membership {
     /// process must start above that epoch.
     mutating func raise(to raised: Incarnation, into effects: inout Effects) {
         let before = table.records[0].incarnation
-        let raised = MembershipMutant.refutationWithoutRaise.isActive ? before : raised
         statistics.refutations &+= 1
         table.update(0, state: .alive, incarnation: raised, at: clock)
         queue.enqueue(0)
@@ -180,7 +176,7 @@ extension Membership {
                 id: sender.id, name: name, endpoint: sender.endpoint, incarnation: sender.incarnation)
             return step(downFor: original, into: &effects)
         }
-        let otherName = MembershipMutant.copiesAreBelieved.isActive ? nil : otherName(in: reader)
+        let otherName = otherName(in: reader)
         if sender.incarnation.bootEpoch < own {
             guard sender.endpoint != table.records[0].endpoint else { return }
             if let otherName, isNewMember {
@@ -245,7 +241,7 @@ extension Membership {
     mutating func grantName(to claimant: Member, into effects: inout Effects) -> Bool {
         guard let slot = table.holder(of: claimant.name), table.records[slot].id != claimant.id else { return true }
         let holder = table.member(at: slot)
-        if holder.endpoint == claimant.endpoint, !MembershipMutant.waitsForFormerTenants.isActive {
+        if holder.endpoint == claimant.endpoint {
             // The host was reinstalled: only the later of the two members can be at this address.
             guard
                 slot != 0,
@@ -263,9 +259,7 @@ extension Membership {
             refuse(.nameHeld)
             publishConflict(of: claimant, into: &effects)
             // Gossip goes only to listed members, so the claimant may never have heard of the holder.
-            if informant?.id == claimant.id, !MembershipMutant.refusesNamesSilently.isActive {
-                show(slot, to: claimant.id, at: claimant.endpoint, into: &effects)
-            }
+            if informant?.id == claimant.id { show(slot, to: claimant.id, at: claimant.endpoint, into: &effects) }
             return false
         }
         guard slot != 0 else {
@@ -290,7 +284,7 @@ extension Membership {
         guard identity.nameWinner != nil, let refusedAt = identity.nameRefusedAt else { return }
         if !isListed {
             identity.nameRefusedAt = clock
-        } else if clock - refusedAt >= 10 * configuration.probeInterval, !MembershipMutant.losesNamesForGood.isActive {
+        } else if clock - refusedAt >= 10 * configuration.probeInterval {
             identity.nameWinner = nil
         }
     }

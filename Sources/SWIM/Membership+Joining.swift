@@ -53,7 +53,7 @@ extension Membership {
                 sendJoin(to: joining.remembered[index], sequence: sequence, into: &effects)
             }
         }
-        let doublings = MembershipMutant.hasteEnds.isActive ? joining.rounds : joining.rounds / Joining.roundsPerPause
+        let doublings = joining.rounds / Joining.roundsPerPause
         let first = max(configuration.joinInterval / UInt64(Joining.roundsPerInterval), 1)
         let pause = min(first << UInt64(min(doublings, 16)), configuration.joinBackoffLimit)
         joining.rounds += 1

@@ -40,7 +40,7 @@ extension Membership {
     /// The members to tell in a round, if members do not believe others about a leave. Over all rounds, every present
     /// member is told once.
     private func ownShare(of leaving: Leaving) -> [Int] {
-        guard provesSenders, table.peers.count > Leaving.fanOut else { return [] }
+        guard configuration.provesSenders, table.peers.count > Leaving.fanOut else { return [] }
         return stride(from: leaving.roundsLeft - 1, to: table.peers.count, by: Leaving.rounds).map {
             Int(table.peers[$0])
         }

@@ -91,7 +91,6 @@ extension Membership {
         probing.isNeighboursTurn.toggle()
         guard probing.isNeighboursTurn, configuration.features.contains(.burstGossip),
             table.suspectCount <= configuration.suspicionConfirmations, clock >= probing.undividedUntil,
-            !MembershipMutant.ignoresNeighbours.isActive,
             let slot = table.findNeighbour(), table.records[slot].state == .alive
         else { return nil }
         return slot
@@ -100,9 +99,7 @@ extension Membership {
     private mutating func pingTarget(_ target: Int, into effects: inout Effects) {
         let sequence = nextSequence()
         probing.noteAttempt(sequence, at: clock)
-        let isRepeated =
-            probing.attempts.count == 1 && configuration.features.contains(.adaptiveProbing)
-            && !MembershipMutant.triplesPings.isActive
+        let isRepeated = probing.attempts.count == 1 && configuration.features.contains(.adaptiveProbing)
         sendMessage(.ping, sequence: sequence, to: target, isRepeated: isRepeated, into: &effects)
     }
 
@@ -151,7 +148,7 @@ extension Membership {
     }
 
     private mutating func askHelpers(about slot: Int, sequence: UInt32, into effects: inout Effects) {
-        var count = MembershipMutant.noIndirectProbes.isActive ? 0 : configuration.indirectProbes
+        var count = configuration.indirectProbes
         if configuration.features.contains(.probeAwareness) {
             // A member in poor health needs more witnesses.
             count += min(health.score, count)
@@ -183,17 +180,13 @@ extension Membership {
         // A silent target or helper suggests that this member itself hears nothing. A target that is probably dead
         // suggests no such thing, and the helpers may be dead, too. If this counted, several deaths at once would slow
         // down the search for the others.
-        if !ended.isProbablyDead || MembershipMutant.deathsSlowProbing.isActive {
-            health.worsen(by: ended.helpersHeard < ended.helpersAsked ? 2 : 1)
-        }
+        if !ended.isProbablyDead { health.worsen(by: ended.helpersHeard < ended.helpersAsked ? 2 : 1) }
         guard !ended.isInconclusive else { return }
         let record = table.records[ended.target]
         guard record.isOccupied, record.id == ended.id, record.incarnation == ended.incarnation, record.state.isPresent
         else { return }
         // Enough others have accused the suspect since the probe began.
-        guard
-            !ended.isProbablyDead || table.accuserCount(of: ended.target) <= configuration.suspicionConfirmations
-                || MembershipMutant.confirmsTooMuch.isActive
+        guard !ended.isProbablyDead || table.accuserCount(of: ended.target) <= configuration.suspicionConfirmations
         else { return }
         accuse(ended.target, into: &effects)
     }
@@ -202,7 +195,6 @@ extension Membership {
     mutating func recordAck(_ sequence: UInt32, from slot: Int?, into effects: inout Effects) {
         guard let slot else { return }
         if let current = probing.current {
-            if MembershipMutant.anyAckCounts.isActive { probing.current?.isAcknowledged = true }
             if slot == current.target, let sentAt = probing.attempts.sentAt(sequence) {
                 probing.roundTrips.record(clock - sentAt, of: slot, id: table.records[slot].id)
                 effects.measure(roundTrip: clock - sentAt)
@@ -218,7 +210,6 @@ extension Membership {
         }
         guard let index = relays.firstIndex(where: { $0.sequence == sequence && $0.target == slot }) else { return }
         let relay = relays.remove(at: index)
-        guard !MembershipMutant.helperKeepsAck.isActive else { return }
         var writer = effects.makeWriter()
         header(.ack, sequence: relay.requesterSequence).write(to: &writer)
         piggyback(on: &writer, receiver: table.slot(of: relay.requester))

@@ -41,9 +41,7 @@ extension Membership {
         // Only now may anything change: the whole packet is valid.
         guard !sender.incarnation.isReserved else { return refuse(.reservedEpoch) }
         let known = table.slot(of: sender.id)
-        if let known, table.records[known].incarnation.bootEpoch > sender.incarnation.bootEpoch,
-            !MembershipMutant.staleEpochAccepted.isActive
-        {
+        if let known, table.records[known].incarnation.bootEpoch > sender.incarnation.bootEpoch {
             // The packet of a former process arrives late, or that process still runs.
             return answerFormerProcess(known, at: sender, into: &effects)
         }
@@ -165,8 +163,6 @@ extension Membership {
 
     private mutating func applyUpdates(from reader: borrowing PacketReader, into effects: inout Effects) {
         var reader = copy reader
-        if MembershipMutant.noRelay.isActive { queue.isClosed = true }
-        defer { if MembershipMutant.noRelay.isActive { queue.isClosed = false } }
         while reader.remaining > 0 {
             guard let update = try? Update(from: &reader) else { return }
             apply(update, from: reader, into: &effects)
@@ -198,7 +194,7 @@ extension Membership {
 
     /// A member that was paused asks in its answer to every packet that has waited for it.
     private mutating func mayIntroduceSelf(to slot: Int?) -> Bool {
-        guard let slot, !MembershipMutant.answersEveryInquiry.isActive else { return true }
+        guard let slot else { return true }
         return limits.introductions.allow(slot, at: clock, period: configuration.probeInterval / 8)
     }
 

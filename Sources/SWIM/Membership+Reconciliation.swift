@@ -16,7 +16,7 @@ extension Membership {
             }
             return
         }
-        guard configuration.features.contains(.antiEntropy), !MembershipMutant.noAntiEntropy.isActive else { return }
+        guard configuration.features.contains(.antiEntropy) else { return }
         reconciliation.lastMismatch = clock
         guard let since = reconciliation.mismatchSince else {
             reconciliation.mismatchSince = clock
@@ -331,9 +331,7 @@ extension Membership {
             apply(update, from: reader, into: &effects)
             return
         }
-        if MembershipMutant.pagesKill.isActive, update.state == .dead, update.incarnation >= record.incarnation {
-            change(slot, to: .dead, incarnation: update.incarnation, event: .died, into: &effects)
-        } else if update.state == .dead, record.state.isPresent {
+        if update.state == .dead, record.state.isPresent {
             guard update.incarnation >= record.incarnation else { return }
             suspectReportedDead(update, of: slot, into: &effects)
             if doubts.catchUp != nil { checkMissedDeath(of: slot, into: &effects) }
@@ -362,9 +360,7 @@ extension Membership {
         let record = table.records[slot]
         guard configuration.features.contains([.suspicion, .antiEntropy]) else { return true }
         // An incarnation that is new here has not been suspected for long enough.
-        guard record.incarnation == incarnation else {
-            return !record.state.isPresent || MembershipMutant.raisedDeathBelieved.isActive
-        }
+        guard record.incarnation == incarnation else { return !record.state.isPresent }
         if record.state == .alive { return false }
         if record.isQuestioned, table.accuserCount(of: slot) == 0 { return false }
         guard let suspicion = table.suspicion(of: slot),
@@ -376,7 +372,7 @@ extension Membership {
 
     /// Whether a suspicion has as many confirmations as it needs for the shortest timeout.
     func isConfirmed(_ suspicion: Suspicion) -> Bool {
-        suspicion.confirmations >= max(1, configuration.suspicionConfirmations) && !MembershipMutant.countsAnew.isActive
+        suspicion.confirmations >= max(1, configuration.suspicionConfirmations)
     }
 
     /// Suspects a member that is alive here and dead according to another member. If it is alive, it hears of the

@@ -13,7 +13,7 @@ extension Membership {
         incarnation: Incarnation? = nil, isRepeated: Bool = false, into effects: inout Effects
     ) {
         // No other member can receive at this member's own address: one that is listed there is gone.
-        guard endpoint != table.records[0].endpoint || MembershipMutant.writesToFormerTenants.isActive else { return }
+        guard endpoint != table.records[0].endpoint else { return }
         statistics.sent[Int(kind.rawValue)] &+= 1
         effects.send(
             writer, to: endpoint, receiver: receiver, incarnation: incarnation, isRepeated: isRepeated)
@@ -54,7 +54,6 @@ extension Membership {
 
     /// How often an update is sent: λ⌈ln(n+1)⌉. Source: SWIM §4.1.
     var retransmitLimit: Int {
-        MembershipMutant.sentOnce.isActive
-            ? 1 : configuration.retransmitMultiplier * table.reach
+        configuration.retransmitMultiplier * table.reach
     }
 }

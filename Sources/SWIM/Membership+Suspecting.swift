@@ -42,9 +42,7 @@ extension Membership {
     /// Such suspicions arise where two lists differ. They use no accuser's budget, so they count against the sender's.
     /// Otherwise one member could keep the whole cluster suspected.
     private mutating func mayQuestion() -> Bool {
-        guard let informant, configuration.features.contains(.stormControl),
-            !MembershipMutant.noAccusationBudget.isActive,
-            let slot = table.slot(of: informant.id)
+        guard let informant, configuration.features.contains(.stormControl), let slot = table.slot(of: informant.id)
         else { return true }
         guard limits.questions.allow(slot, at: clock, period: configuration.probeInterval / 16) else {
             statistics.limitedAccusations &+= 1
@@ -58,11 +56,7 @@ extension Membership {
     /// A member probes one other per period, so it can make at most one accusation per period. A member that makes more
     /// may be cut off from half of the cluster. Its accusations must not flood the others.
     private mutating func mayAccuse(_ accuser: MemberID, _ accuserSlot: Int, _ slot: Int) -> Bool {
-        guard configuration.features.contains(.stormControl), accuserSlot != 0,
-            !MembershipMutant.noAccusationBudget.isActive
-        else {
-            return true
-        }
+        guard configuration.features.contains(.stormControl), accuserSlot != 0 else { return true }
         // An accusation that is known here was counted when it arrived.
         if table.hasAccuser(accuser, of: slot) { return true }
         guard limits.accusations.allow(accuserSlot, at: clock, period: configuration.probeInterval) else {
@@ -92,13 +86,11 @@ extension Membership {
         table.beginSuspicion(
             of: slot, Suspicion(since: clock, accusers: Array(accusers.prefix(Suspicion.accuserLimit))))
         if isKeptBack(slot) { queue.remove(slot) } else { queue.enqueue(slot, .doubt) }
-        if !MembershipMutant.noTimerForLearntSuspicion.isActive || accusers.contains(table.records[0].id) {
-            armVerdict(of: slot)
-        }
+        armVerdict(of: slot)
         let id = table.records[slot].id
         if accusers.contains(table.records[0].id) {
             armInquiry(of: slot)
-        } else if !accusers.isEmpty, !MembershipMutant.confirmsByChance.isActive {
+        } else if !accusers.isEmpty {
             probing.confirmation.noteSuspicion(of: id, at: clock)
         }
         effects.publish(MembershipEvent(kind: .suspected, member: table.member(at: slot)))
@@ -167,7 +159,7 @@ extension Membership {
             table.accuserCount(of: slot) <= configuration.suspicionConfirmations + 1
         else { return }
         // This is hot for two packets only: a member that hears of the accuser late decides only a little later.
-        queue.enqueue(slot, .doubt, from: MembershipMutant.confirmsTooMuch.isActive ? 0 : max(0, table.reach - 1))
+        queue.enqueue(slot, .doubt, from: max(0, table.reach - 1))
         armVerdict(of: slot)
     }
 
@@ -181,7 +173,7 @@ extension Membership {
     mutating func expireSuspicion(of slot: Int, into effects: inout Effects) {
         // After a pause, no suspicion expires before anti-entropy had time to bring the updates that were lost
         // meanwhile.
-        let due = MembershipMutant.noPatience.isActive ? clock : max(expiry(of: slot), patienceUntil)
+        let due = max(expiry(of: slot), patienceUntil)
         guard due <= clock else {
             timers.set(.suspicion, for: slot, in: table, at: due)
             return
@@ -194,7 +186,6 @@ extension Membership {
     /// When a suspect is declared dead if nothing else is heard of it.
     private func expiry(of slot: Int) -> Instant {
         guard let suspicion = table.suspicion(of: slot) else { return clock }
-        if MembershipMutant.suspicionTooShort.isActive { return suspicion.since + configuration.probeInterval }
         return suspicion.since + suspicionTimeout(confirmations: suspicion.isDeclared ? .max : suspicion.confirmations)
     }
 

@@ -2,9 +2,7 @@ extension Membership {
     /// Applies a claim if it overrides the list's entry: by incarnation, then alive < suspect < dead < left.
     mutating func apply(_ update: Update, from reader: borrowing PacketReader, into effects: inout Effects) {
         let known = table.slot(of: update.id)
-        guard isAdmissible(update, slot: known), !update.isRemoval || !MembershipMutant.keepsRemoved.isActive else {
-            return
-        }
+        guard isAdmissible(update, slot: known) else { return }
         guard let slot = known else {
             // A member that was never listed needs no removal.
             if update.isRemoval || correctDeath(update, into: &effects) { return }
@@ -68,8 +66,6 @@ extension Membership {
                 return
             }
             change(slot, to: .dead, incarnation: update.incarnation, event: .died, into: &effects)
-        case .left where MembershipMutant.leftMeansDead.isActive:
-            change(slot, to: .dead, incarnation: update.incarnation, event: .died, into: &effects)
         case .left where update.isRemoval:
             remove(slot, incarnation: update.incarnation, into: &effects)
         case .left:
@@ -79,9 +75,7 @@ extension Membership {
 
     /// Whether a claimed state overrides the listed one at an equal incarnation.
     private func overrides(_ claimed: MemberState, _ held: MemberState) -> Bool {
-        if MembershipMutant.aliveBeatsSuspect.isActive, held == .suspect, claimed == .alive { return true }
-        if MembershipMutant.deadIsNotFinal.isActive, held == .dead, claimed == .alive { return true }
-        return claimed.rawValue > held.rawValue
+        claimed.rawValue > held.rawValue
     }
 
     /// Adds a member that was not in the list. A claim without an address is ignored.
@@ -159,17 +153,13 @@ extension Membership {
     ) {
         let before = table.records[slot].state
         // Others miss this member, too. So a probe of it has not failed through this member's own fault.
-        if state == .dead, table.accuserCount(of: slot) > 1, !MembershipMutant.deathsStayOwnFaults.isActive {
-            health.improve(by: 2)
-        }
+        if state == .dead, table.accuserCount(of: slot) > 1 { health.improve(by: 2) }
         table.update(slot, state: state, incarnation: incarnation, at: clock)
         queue.enqueue(slot)
         setTimer(.retention, for: slot, after: configuration.retention)
         if table.peers.isEmpty { stopProbing() }
         // This death and the suspicion of another member suggest that more are gone. Full rounds find those sooner.
-        if state == .dead, table.suspectCount > 0, !MembershipMutant.deathsSlowProbing.isActive {
-            probing.undividedUntil = clock + 15 * configuration.probeInterval
-        }
+        if state == .dead, table.suspectCount > 0 { probing.undividedUntil = clock + 15 * configuration.probeInterval }
         if before != state {
             effects.publish(MembershipEvent(kind: event, member: table.member(at: slot)))
         }

@@ -23,9 +23,9 @@ extension Membership {
     ///   - rest: the rest of the packet.
     mutating func isVouchedFor(_ update: Update, rest: borrowing PacketReader) -> Bool {
         guard let informant, informant.id != update.id, update.endpoint != nil, !isNewMember,
-            configuration.features.contains([.stormControl, .antiEntropy]), !MembershipMutant.noStrangerBudget.isActive
+            configuration.features.contains([.stormControl, .antiEntropy])
         else { return true }
-        if provesSenders { return false }
+        if configuration.provesSenders { return false }
         if let isBelieved = informant.isBelieved { return isBelieved }
         var isBelieved = false
         if let slot = table.slot(of: informant.id), table.records[slot].state.isPresent {

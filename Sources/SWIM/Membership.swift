@@ -320,10 +320,7 @@ public struct Membership: ~Copyable {
 
     private mutating func fire(_ timer: Timer, into effects: inout Effects) {
         let slot = Int(timer.slot)
-        guard table.records[slot].isOccupied,
-            table.records[slot].revision == timer.revision
-                || MembershipMutant.timerIgnoresIncarnation.isActive && timer.kind == .suspicion && slot != 0
-        else { return }
+        guard table.records[slot].isOccupied, table.records[slot].revision == timer.revision else { return }
         switch timer.kind {
         case .suspicion:
             let isUnconfirmed = isOnlyAccuser(of: slot)

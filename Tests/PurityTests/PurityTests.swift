@@ -16,17 +16,6 @@ import Testing
         for (file, text) in files { #expect(try rules.violations(in: text).isEmpty, "\(file)") }
     }
 
-    /// No scenario could find a seeded bug that no code checks for.
-    @Test func everySeededBugIsInTheCode() throws {
-        let files = try ["SWIM", "Placement", "Cluster", "Simulator"].flatMap(PurityTests.sources)
-        let list = files.filter { $0.name.hasSuffix("Mutant.swift") }.map(\.text).joined()
-        let bugs = try Pattern(#"(?m)^ +case (\w+) = ""#).matches(in: list, group: 1)
-        #expect(bugs.count > 100)
-        let use = try Pattern(#"Mutant\.(\w+)\.isActive"#)
-        let used = Set(files.flatMap { use.matches(in: $0.text, group: 1) })
-        #expect(bugs.filter { !used.contains($0) } == [])
-    }
-
     /// The released program has no data about languages and time zones: see `CLocaleData`. Code that asks Foundation
     /// for such data would only work in these tests.
     @Test func nothingNeedsWhatTheReleasedProgramLacks() throws {

@@ -45,17 +45,6 @@ enum ScenarioLibrary {
         #expect(Set(ScenarioLibrary.names).count == ScenarioLibrary.names.count)
     }
 
-    /// `make mutants` checks that these runs find them.
-    @Test func everySeededBugIsStoredWithAScenario() throws {
-        let file = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../Mutants/findings.txt")
-        let lines = try String(contentsOf: file, encoding: .utf8).split(separator: "\n").map {
-            $0.split(separator: " ")
-        }
-        #expect(Set(lines.map { String($0[0]) }).symmetricDifference(Simulation.mutants) == [])
-        #expect(Set(Simulation.mutants).count == Simulation.mutants.count)
-        #expect(Set(lines.map { String($0[1]) }).subtracting(ScenarioLibrary.names) == [])
-    }
-
     @Test(arguments: ScenarioLibrary.sample)
     func holds(name: String) throws {
         let scenario = try ScenarioLibrary.scenario(name)

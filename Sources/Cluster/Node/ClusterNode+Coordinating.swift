@@ -105,7 +105,7 @@ extension ClusterNode {
     private func audience(force: Bool) -> CoordinatorTick.Audience {
         let floor = force ? nil : replication.state.owner(local)?.tenure?.floor
         return CoordinatorTick.Audience(
-            readsGoals: everybodyReads(version: ProtocolVersion.goal) && !NodeMutant.keepsGoalsToItself.isActive,
+            readsGoals: everybodyReads(version: ProtocolVersion.goal),
             readsRefusals: everybodyReads(version: ProtocolVersion.evidence),
             floor: floor ?? replication.state.lastVersion, readsStalls: everybodyReads(version: ProtocolVersion.stall),
             readsProgress: everybodyReads(version: ProtocolVersion.progress),

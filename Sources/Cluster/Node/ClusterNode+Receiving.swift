@@ -43,7 +43,7 @@ extension ClusterNode {
     /// datagrams overtake each other. If the member has left for good, its last updates say so.
     private func isLastWord(_ message: Message, of member: Member) -> Bool {
         guard case .news = message, member.state == .left else { return false }
-        return !NodeMutant.missesLastWords.isActive
+        return true
     }
 
     /// The content of a packet.

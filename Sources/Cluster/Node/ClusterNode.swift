@@ -87,7 +87,7 @@ public struct ClusterNode: ~Copyable {
         var random = RandomGenerator(seed: seed)
         membership = Membership(local: local, configuration: configuration.membership, seed: random.next())
         let times = RunningTimes(restored: restored.directives)
-        openMoves = NodeMutant.forgetsOpenMoves.isActive ? OpenMoves() : times.openMoves
+        openMoves = times.openMoves
         listKeeper = ListKeeper(filed: configuration.voters)
         let list = listKeeper.list(restoring: times.voters)
         election = Election(local: local, configuration, list: list, restored: restored, random: random)

@@ -17,13 +17,11 @@ struct LocalHealth: Codable {
 
     /// Something went wrong that may be this member's own fault.
     mutating func worsen(by points: Int = 1) {
-        guard !MembershipMutant.alwaysHealthy.isActive else { return }
         score = min(limit, score + points)
     }
 
     /// A probe was answered, or its failure is explained.
     mutating func improve(by points: Int = 1) {
-        guard !MembershipMutant.neverRecovers.isActive else { return }
         score = max(0, score - points)
     }
 }

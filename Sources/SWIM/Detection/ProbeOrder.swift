@@ -32,7 +32,7 @@ struct ProbeOrder: Codable {
     @inline(__always)
     mutating func advance(in table: borrowing MemberSlots, random: inout RandomGenerator) -> Int? {
         guard !table.peers.isEmpty else { return nil }
-        while end < table.records.count, !MembershipMutant.newcomersWait.isActive {
+        while end < table.records.count {
             doublings += 1
             next *= 2
         }
@@ -43,8 +43,7 @@ struct ProbeOrder: Codable {
                 let slot = self.slot(at: next)
                 next += 1
                 if slot != 0, slot < table.records.count, table.records[slot].isOccupied,
-                    table.records[slot].state.isPresent,
-                    !MembershipMutant.newcomersAreNotProbed.isActive || slot <= 4
+                    table.records[slot].state.isPresent
                 {
                     return slot
                 }

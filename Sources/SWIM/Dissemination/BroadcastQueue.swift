@@ -122,7 +122,7 @@ struct BroadcastQueue: Codable {
         tokens.extend(toInclude: slot, with: 0)
         let former = tokens[slot]
         let lane = former != 0 && BroadcastQueue.lane(of: former) == .change ? .change : lane
-        drop(slot)
+        remove(slot)
         enqueue(slot, lane, at: level)
     }
 
@@ -171,11 +171,6 @@ struct BroadcastQueue: Codable {
 
     /// Removes the update about a member.
     mutating func remove(_ slot: Int) {
-        guard !MembershipMutant.forgottenUpdatesStay.isActive else { return }
-        drop(slot)
-    }
-
-    private mutating func drop(_ slot: Int) {
         guard slot < tokens.count, tokens[slot] != 0 else { return }
         withLane(BroadcastQueue.lane(of: tokens[slot])) { $0.count -= 1 }
         tokens[slot] = 0
@@ -247,7 +242,7 @@ struct BroadcastQueue: Codable {
         for index in promotions.indices {
             let promotion = promotions[index]
             if promotion.level >= limit {
-                drop(Int(promotion.entry.slot))
+                remove(Int(promotion.entry.slot))
             } else {
                 let tokens = tokens
                 withLane(BroadcastQueue.lane(of: promotion.entry.token)) {

@@ -102,7 +102,6 @@ extension Membership {
     package var stalenessFacts: StalenessWatch.Facts {
         StalenessWatch.Facts(
             expectsPackets: !table.peers.isEmpty || !table.dead.isEmpty, hasJoined: hasJoined,
-            hasDoubts: (hasDoubts || isCatchingUp) && !MembershipMutant.trustsDoubtfulLists.isActive, isCutOff: isCutOff
-        )
+            hasDoubts: hasDoubts || isCatchingUp, isCutOff: isCutOff)
     }
 }

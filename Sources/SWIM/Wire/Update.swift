@@ -106,10 +106,7 @@ struct Update {
         }
         if accusers > 0 {
             writer.write(UInt8(accusers))
-            for index in 0..<accusers {
-                let isRelabelled = MembershipMutant.relabelledAccusers.isActive && index == 0
-                writer.write(isRelabelled ? table.records[0].id : table.accuser(index, of: slot))
-            }
+            for index in 0..<accusers { writer.write(table.accuser(index, of: slot)) }
         }
         if hasAge {
             let age = UInt64(record.priorAge) + (now.map { $0 - record.stateSince } ?? 0) / .seconds(1)

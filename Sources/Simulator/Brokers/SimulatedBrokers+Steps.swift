@@ -11,7 +11,6 @@ extension SimulatedBrokers {
             guard
                 step.expectedIndex == group.configuration.index
                     && step.expectedVoters.sorted() == group.configuration.voters.sorted()
-                    || BrokerMutant.noCompareAndSet.isActive
             else { return .configuration }
         }
         guard let next = configuration(after: step, group) else { return .senseless }
@@ -40,9 +39,7 @@ extension SimulatedBrokers {
         case .addLearner:
             return old.learners.isEmpty ? nil : .inFlight
         case .promote(let id, _):
-            guard isWhole(id) || BrokerMutant.reportsBelieved.isActive && claimsAll(id, group) else {
-                return isReached(id) ? .behind : .unreachable
-            }
+            guard isWhole(id) else { return isReached(id) ? .behind : .unreachable }
         case .transferLeader(let id):
             // The successor of a dead leader may lack data that only that leader had. But the voters that elect it must
             // not have more data.
@@ -54,12 +51,6 @@ extension SimulatedBrokers {
             return .replacement
         }
         return next.voters.count(where: isWhole) >= model.voting.votes(among: next.voters.count) ? nil : .majority
-    }
-
-    /// Whether a member claims that it has caught up, true or not.
-    private func claimsAll(_ id: MemberID, _ group: ReplicaGroup) -> Bool {
-        guard let node = indices[id] else { return false }
-        return group.isCaughtUp(node) || processes[node].lie == .progress
     }
 
     /// Whether a node reaches enough of some voters to decide anything.

@@ -45,7 +45,7 @@ struct ChangeCheck {
         }
         try checkTimeliness()
         // The coordinator may take a member for lost whose broker is healthy. Then the new member is added first.
-        if case .drop(let name) = next, holdsEverything(name), !AdapterMutant.dropsTheAgentless.isActive,
+        if case .drop(let name) = next, holdsEverything(name),
             let joiner = goal.voters.first(where: { !step.expectedVoters.contains($0) })
         {
             next = .add(try self.name(of: joiner))
@@ -74,7 +74,7 @@ struct ChangeCheck {
         }
         var change = change
         if removed.contains(where: isDead) {
-            change.acceptsLoss = unaccepted.isEmpty || AdapterMutant.erasesSoleCopies.isActive
+            change.acceptsLoss = unaccepted.isEmpty
         }
         return change
     }
@@ -128,13 +128,12 @@ struct ChangeCheck {
         let isSame =
             group.members.count == step.expectedVoters.count
             && group.members.allSatisfy { names[$0.name].map(step.expectedVoters.contains) ?? false }
-        guard isSame && (index ?? step.expectedIndex) == step.expectedIndex || AdapterMutant.comparesNoMembers.isActive
-        else {
+        guard isSame && (index ?? step.expectedIndex) == step.expectedIndex else {
             // The leader's own report corrects a step that was made from an old one.
             throw Objection(
                 .otherConfiguration, "the partition has changed since this step was planned", isPassing: index != nil)
         }
-        guard group.leader != heading.node, !AdapterMutant.actsForOtherLeaders.isActive else { return }
+        guard group.leader != heading.node else { return }
         // If the leader's agent is missing, the coordinator chooses another agent for the group.
         let isUnspoken = group.leader.map { !node($0).isPresent } ?? false
         // A reassignment that has cost the group its leader is cancelled through the broker's controller.
@@ -160,7 +159,7 @@ struct ChangeCheck {
     /// A step may arrive before the order for another number of replicas from which it stems.
     private func checkOrder(of goal: ReplicaStep.Goal) throws(Objection) {
         guard cluster.table.followsBrokers, group.voting == .none, group.becomes == nil, orderedReplicas == nil,
-            goal.voters.count != group.wants, !AdapterMutant.outrunsResizes.isActive
+            goal.voters.count != group.wants
         else { return }
         throw Objection(.orderUnknown, "no request for \(goal.voters.count) replicas has arrived", isPassing: true)
     }
@@ -187,45 +186,36 @@ struct ChangeCheck {
             throw Objection(
                 .cannotCancel, "its adapter cannot cancel the reassignment to \(members), so the copy continues")
         case .drop(let name) where group.voting == .atOnce && isDead(name): return
-        case _ where AdapterMutant.overridesBrokersChanges.isActive: return
         default: throw Objection(.changeInFlight, "the broker is already reassigning it to \(members)")
         }
     }
 
     private func checkAdding(_ name: String) throws(Objection) {
-        guard node(name).canTake || AdapterMutant.addsTheUnfit.isActive else {
-            throw Objection(.targetUnfit, "\(name) cannot take a replica now")
-        }
+        guard node(name).canTake else { throw Objection(.targetUnfit, "\(name) cannot take a replica now") }
         // A new member may count for the majority before it has any data.
         let isWhole = standing.inSync == group.members.count
-        guard isWhole || standing.adding(name).canDecide || AdapterMutant.addsBesideLaggards.isActive
-        else { throw Objection(.noQuorum, "too few replicas are in sync for a quorum with \(name)") }
+        guard isWhole || standing.adding(name).canDecide else {
+            throw Objection(.noQuorum, "too few replicas are in sync for a quorum with \(name)")
+        }
     }
 
     private func checkDropping(_ name: String) throws(Objection) {
-        guard name != group.leader || AdapterMutant.dropsTheLeader.isActive else {
-            throw Objection(.leaderKeepsItsVote, "leadership must move first")
-        }
+        guard name != group.leader else { throw Objection(.leaderKeepsItsVote, "leadership must move first") }
         let rest = standing.dropping(name)
-        guard rest.canDecide || AdapterMutant.dropsTheMajority.isActive else {
-            throw Objection(.noQuorum, "too few other replicas are in sync")
-        }
+        guard rest.canDecide else { throw Objection(.noQuorum, "too few other replicas are in sync") }
         let wanted =
             orderedReplicas ?? cluster.table.row(of: group.partition)?.replicationFactor(among: cluster.nodeCount) ?? 0
-        guard !holdsEverything(name) || rest.inSync >= wanted || AdapterMutant.dropsTheComplete.isActive else {
+        guard !holdsEverything(name) || rest.inSync >= wanted else {
             throw Objection(.notCaughtUp, "\(name) is in sync, and its replacement is not yet")
         }
     }
 
     private func checkLeading(_ name: String) throws(Objection) {
-        guard (standing[name] == .inSync && node(name).state != .unasked) || AdapterMutant.leadsToTheUnheard.isActive
-        else {
+        guard standing[name] == .inSync && node(name).state != .unasked else {
             throw Objection(.notCaughtUp, "\(name) is not in sync")
         }
         // The leader's agent is missing or restarting, but its broker is healthy. Otherwise the group would elect.
-        guard let leader = group.leader, leader != heading.node, !AdapterMutant.unseatsTheAgentless.isActive else {
-            return
-        }
+        guard let leader = group.leader, leader != heading.node else { return }
         if holdsEverything(leader), !node(leader).isBrokerGone, !isMeantToGo(leader) {
             throw Objection(.leaderPresent, "\(leader) is the leader and is healthy")
         }
@@ -234,7 +224,7 @@ struct ChangeCheck {
     /// Whether a member leaves the group, or an operator has ordered that it leads nothing.
     private func isMeantToGo(_ name: String) -> Bool {
         guard let id = names[name] else { return false }
-        if cluster.relieved.contains(id), !AdapterMutant.keepsAgentlessLeaders.isActive { return true }
+        if cluster.relieved.contains(id) { return true }
         return step.goal?.voters.contains(id) == false
     }
 
@@ -292,7 +282,7 @@ extension Look.Group {
     /// However many leaders follow each other, a rotated list is as before once its first leader is back. So nobody has
     /// to remember it.
     private func rotatedList(of goals: [String], to leader: String?) -> [String]? {
-        guard let order, !StepMutant.reordersFollowers.isActive else { return nil }
+        guard let order else { return nil }
         guard order.sorted() == goals.sorted() else { return nil }
         guard let first = order.firstIndex(where: { $0 == leader }) else { return nil }
         return Array(order[first...] + order[..<first])

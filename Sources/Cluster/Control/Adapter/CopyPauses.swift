@@ -32,7 +32,7 @@ struct CopyPauses: Codable {
             flow.copied - min(flow.copied, last.copied), flow.written - min(flow.written, last.written)
         )
         let isSlow = copied / max(1, (now - lastAt) / 1_000_000) < min(Self.fast, rate / 1_000 / 4 * 3)
-        let mayPause = isSlow && copied / 2 > written && !AdapterMutant.neverPauses.isActive
+        let mayPause = isSlow && copied / 2 > written
         (last, lastAt) = (flow, now)
         switch state {
         case .paused: state = .flowing

@@ -1,5 +1,3 @@
-import SWIM
-
 /// The watched groups of a poll that have no leader, and may be part of a group that Muster moves.
 ///
 /// A watched group is part of a group if its key begins with that group's key, and its members are among that group's. The
@@ -18,7 +16,7 @@ struct LeaderlessParts: Equatable, Codable {
     init?(among watched: [WatchedGroup]) {
         groups = watched.filter { $0.leader == nil && $0.id.key.count > 1 }
             .sorted { $0.id.key.lexicographicallyPrecedes($1.id.key) }
-        if groups.isEmpty || AdapterMutant.erasesSoleCopies.isActive { return nil }
+        if groups.isEmpty { return nil }
     }
 
     /// The parts of a group whose latest state only its unreachable members may have: these form a quorum of the part.

@@ -36,7 +36,7 @@ struct OwnLeads: Codable {
 
     /// Those of the groups that the node leads now which do not fail back to another node.
     func own(among led: [Failback.Mark], at now: Instant) -> [Failback.Mark] {
-        guard now < calmFrom, !AdapterMutant.takesBorrowedLeaders.isActive else { return led }
+        guard now < calmFrom else { return led }
         return led.filter(Set(confirmed).contains)
     }
 }

@@ -16,9 +16,7 @@ extension PolledBroker {
         for step in steps where step.leader == local && cursor.map({ $0 < step.partition }) ?? true {
             guard room > 0 else { return turns }
             let place = look.place(of: step.partition)
-            guard place.flatMap({ entries[$0].underWay }) == nil || AdapterMutant.repeatsChanges.isActive else {
-                continue
-            }
+            guard place.flatMap({ entries[$0].underWay }) == nil else { continue }
             cursor = step.partition
             let outcome = consider(step, place, of: look, in: cluster, at: now)
             if case .change = outcome { room -= 1 }
@@ -44,7 +42,7 @@ extension PolledBroker {
         }
         unsettled.include(place)
         do throws(ChangeCheck.Objection) {
-            guard step.epoch >= epoch || AdapterMutant.obeysFormerCoordinators.isActive else {
+            guard step.epoch >= epoch else {
                 // The next report tells the coordinator the higher epoch.
                 noteEpoch(at: place)
                 throw ChangeCheck.Objection(.lowerEpoch, "epoch \(step.epoch) is below \(epoch)")
@@ -64,8 +62,7 @@ extension PolledBroker {
             return .change(change)
         } catch {
             let text = Hold.ownObjection + error.reason.text
-            let isPassing = error.isPassing && !AdapterMutant.blamesTargetsForLateGossip.isActive
-            entries[place].note(isPassing ? nil : Refused(step: step, text: text))
+            entries[place].note(error.isPassing ? nil : Refused(step: step, text: text))
             return .refused(error.reason)
         }
     }

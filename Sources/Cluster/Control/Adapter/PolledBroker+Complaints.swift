@@ -35,7 +35,6 @@ extension PolledBroker {
     ///
     /// - Complexity: O(watched groups)
     func newcomers(in watched: [WatchedGroup], after former: [WatchedGroup], at now: Instant) -> [Newcomer] {
-        guard !AdapterMutant.alarmsAtBirths.isActive else { return [] }
         let earlier = newcomers ?? []
         return watched.compactMap { group in
             guard !group.isPlainlyWhole else { return nil }
@@ -43,9 +42,7 @@ extension PolledBroker {
             guard place < former.count, former[place].id == group.id else {
                 return Newcomer(id: group.id, since: now)
             }
-            if former[place].isPlainlyWhole, group.leader == nil, !AdapterMutant.alarmsAtHandOvers.isActive {
-                return Newcomer(id: group.id, since: now)
-            }
+            if former[place].isPlainlyWhole, group.leader == nil { return Newcomer(id: group.id, since: now) }
             return earlier.first(withID: group.id).flatMap { now - $0.since < Self.electionPatience ? $0 : nil }
         }
     }

@@ -137,7 +137,7 @@ struct PolledBroker: Codable {
         restored = memory
         failback = memory.failbackMarks.map(WatchedFailback.init(marks:))
         epoch = memory.epoch
-        rack = AdapterMutant.forgetsRacks.isActive ? nil : memory.rack?.printable(atMost: BrokerFacts.longestText)
+        rack = memory.rack?.printable(atMost: BrokerFacts.longestText)
     }
 
     /// Whether a poll infers another rack than the last one, which may be of an earlier run.
@@ -173,9 +173,7 @@ struct PolledBroker: Codable {
 
     /// Whether the last look shows a group that has been without a leader for longer than a change of leaders takes.
     var missesLeaders: Bool {
-        guard isAnswering, look?.heading.relays == true, let lookedAt, !AdapterMutant.missesHungLeaders.isActive else {
-            return false
-        }
+        guard isAnswering, look?.heading.relays == true, let lookedAt else { return false }
         return unsettled.contains { place in
             entries[place].leaderlessSince.map { $0 + Self.electionPatience <= lookedAt } ?? false
         }
@@ -185,9 +183,7 @@ struct PolledBroker: Codable {
     ///
     /// - Complexity: O(groups)
     func allowsAbsence(of id: MemberID) -> Bool {
-        guard isAnswering, let look, let name = names.name(of: id), !AdapterMutant.stopsReturnedBrokers.isActive else {
-            return true
-        }
+        guard isAnswering, let look, let name = names.name(of: id) else { return true }
         let isInWatched = look.watched.contains { group in
             group.members.contains { $0.name == name && $0.condition(isTold: true).isReached }
         }
@@ -215,7 +211,7 @@ struct PolledBroker: Codable {
     /// A look has failed. Nothing that the broker said before counts any more.
     mutating func fail(lookBeganAt: Instant) {
         lookedAt = lookBeganAt
-        if !AdapterMutant.outlivesFailedLooks.isActive { isAnswering = false }
+        isAnswering = false
     }
 
     /// Handles a whole look, as ``take(_:beganAt:clock:in:at:)-(LookChanges,_,_,_,_)`` does its changes.
@@ -249,8 +245,7 @@ struct PolledBroker: Codable {
         let isSurvey = !isAnswering || !hasReported || (!changes.isNarrow && surveyAt <= now)
         let look = apply(changes, known: cluster.table, at: now)
         // A broker that is shutting down may not tell its rack any more.
-        let keepsRack = heading.isDrained && !AdapterMutant.forgetsRacksAtShutdown.isActive
-        let rack = cluster.defersRack ? self.rack : look.rules.rack ?? (keepsRack ? self.rack : nil)
+        let rack = cluster.defersRack ? self.rack : look.rules.rack ?? (heading.isDrained ? self.rack : nil)
         if names != self.names || rack != self.rack { saveAtOnce() }
         (self.rack, self.names, self.speaking, isAnswering, restored) = (
             rack, names, speaking, true, SavedBrokerState()
@@ -350,7 +345,7 @@ struct PolledBroker: Codable {
             }
             guard look.groups[place] != group else { continue }
             // Only a leader changes the members, so an earlier election has ended.
-            if entries[place].leaderlessSince != nil, !AdapterMutant.mergesElections.isActive,
+            if entries[place].leaderlessSince != nil,
                 group.members.map(\.name).sorted() != look.groups[place].members.map(\.name).sorted()
             {
                 entries[place].leaderlessSince = nil
@@ -410,7 +405,7 @@ struct PolledBroker: Codable {
             } else {
                 var entry = Entry(configuration: saved.first?.partition == partition ? saved.first : nil)
                 // The report from a later poll of another agent may have arrived already.
-                let isEmpty = groups[index].bytes == 0 && !AdapterMutant.missesReportedBirths.isActive
+                let isEmpty = groups[index].bytes == 0
                 if let table, table.numbers[partition] == nil || isEmpty { entry.isNew = true }
                 renumbered.append(entry)
             }
@@ -446,14 +441,13 @@ struct PolledBroker: Codable {
         let isLeaderNew =
             former.report.map { $0.isCaughtUp && $0.group.leader != group.leader.flatMap { names[$0] } } ?? false
             && hadLeader && own != nil && group.members.allSatisfy { $0.lag != nil } && !look.showsWhole(group)
-        let isChanging = (isChangingLeader || isLeaderNew) && !AdapterMutant.alarmsAtHandOvers.isActive
+        let isChanging = isChangingLeader || isLeaderNew
         // A group that an application has just created first elects a leader, and takes in its members.
-        let isForming =
-            entry.isNew == true && own != nil && !look.showsWhole(group) && !AdapterMutant.alarmsAtBirths.isActive
+        let isForming = entry.isNew == true && own != nil && !look.showsWhole(group)
         if (entry.hasStranger && own != nil) || isChanging || isForming {
             // The lead of a group that has just formed may be handed over at once.
             let hasLostLeader = isChanging && group.leader == nil && former.leaderlessSince == nil
-            let since = hasLostLeader && !AdapterMutant.sharesPatience.isActive ? now : former.keptSince ?? now
+            let since = hasLostLeader ? now : former.keptSince ?? now
             entry.keptSince = since
             entry.isStale = now - since < (entry.hasStranger ? Self.namePatience : Self.electionPatience)
             if entry.isStale { return }
@@ -463,7 +457,6 @@ struct PolledBroker: Codable {
         // other leader stays known.
         let isLost =
             group.failed.contains(look.heading.node) && group.leader.map { !group.failed.contains($0) } ?? false
-            && !AdapterMutant.keepsFailedReplicas.isActive
         guard let own, !isLost else {
             entry = Entry(hasStranger: entry.hasStranger, isStale: false, underWay: former.underWay)
             return
@@ -473,7 +466,7 @@ struct PolledBroker: Codable {
         let isResumed = group.becomes?.contains { name in
             group.member(name)?.lag != nil && names[name].map { former.report?.peers?.unreached.contains($0) } == true
         }
-        let isVoid = isResumed ?? false && !AdapterMutant.cancelsForTheReturned.isActive
+        let isVoid = isResumed ?? false
         entry.configuration =
             group.leader == own.name
             ? Self.configuration(of: group, after: former.configuration, isVoid: isVoid, heard: heard, clock: clock)

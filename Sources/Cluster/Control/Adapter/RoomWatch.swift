@@ -39,6 +39,6 @@ extension BrokerRules.Room {
     /// copy takes a moment to cancel.
     package var spare: UInt64 {
         let share = capacity - capacity * RoomWatch.fullestPercent / 100
-        return free - min(free, max(share, AdapterMutant.fillsToTheLimit.isActive ? 0 : reserve + capacity / 20))
+        return free - min(free, max(share, reserve + capacity / 20))
     }
 }

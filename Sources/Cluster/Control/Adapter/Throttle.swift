@@ -28,8 +28,7 @@ extension PolledBroker {
         }
         guard let rate = copies.map(\.rate).min() else { return nil }
         var throttle = Throttle(bytesPerSecond: rate, groups: copies.map(\.group))
-        throttle.isPaused =
-            pauses?.isPaused == true && (!throttle.isUrgent || AdapterMutant.pausesUrgentCopies.isActive)
+        throttle.isPaused = pauses?.isPaused == true && !throttle.isUrgent
         return throttle
     }
 

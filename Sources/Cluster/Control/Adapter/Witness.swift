@@ -1,5 +1,4 @@
 import Placement
-import SWIM
 
 /// Says what the groups lack that Muster only watches: for an agent, or for a command without agents.
 struct Witness {
@@ -36,14 +35,13 @@ struct Witness {
         var missed = standing.voters.filter { !$0.condition.isReached }.map(\.node)
         let remedy = missed.first.flatMap { look.rules.remedy(for: group, lacking: $0) }
         guard standing.takesWrites else {
-            guard !AdapterMutant.overlooksDownGroups.isActive else { return nil }
             return Lack(
                 kind: .watchedGroup, text: group.id.description, remedy: remedy,
                 statement: group.id.kind == WatchedGroup.quorum ? group.describeOutage(standing) : nil)
         }
         if group.id.kind == WatchedGroup.quorum {
             // Nothing else would tell of a member that never had an agent.
-            if missed.contains(where: { !isKnown($0) }), !AdapterMutant.overlooksControllers.isActive {
+            if missed.contains(where: { !isKnown($0) }) {
                 let down: NameList = NameList(missed)
                 return Lack(
                     kind: .watchedGroup, text: "\(group.id) (\(down.text))",
@@ -54,7 +52,6 @@ struct Witness {
         }
         // One agent's word is enough, because each costs gossip.
         guard let leader = group.leader, leader == look.heading.node || !isSpeaking(leader) else { return nil }
-        guard !AdapterMutant.overlooksShortGroups.isActive else { return nil }
         if let first = missed.first {
             return Lack(kind: .watchedGroupShort, text: "\(group.id) (\(first))", remedy: remedy)
         }

@@ -16,9 +16,7 @@ extension Coordinator {
 
     /// Resumes automatic rebalancing after a plan that has nothing to propose.
     mutating func endWaitForRacks() {
-        guard basis.permissions.areNewRacksKnown, let record = situation.directives.active(.rivalry),
-            !PlanningMutant.waitsForRacksForever.isActive
-        else { return }
+        guard basis.permissions.areNewRacksKnown, let record = situation.directives.active(.rivalry) else { return }
         end(record, .done, "the replicas fit the new racks")
     }
 }

@@ -1,12 +1,11 @@
 import Placement
-import SWIM
 
 /// Which part of the planner's wishes is carried out, by `placement.act` and `placement.balance`.
 extension Coordinator {
     /// Whether every move needs no approval, unless it deletes a replica that an operator has added.
     var balancesFreely: Bool { situation.act == .always && configuration.balance == .counts }
     /// Whether nothing may begin. Groups that are on their way still reach their goals.
-    var isOnlyWatching: Bool { situation.act == .never && !PlanningMutant.actsWhenForbidden.isActive }
+    var isOnlyWatching: Bool { situation.act == .never }
 
     /// ``MovePermissions/isCalm``; always false if nothing is ever proposed.
     var isCalm: Bool { isCalm(on: basis) }
@@ -33,10 +32,7 @@ extension Coordinator {
             if disks.work.isProposed { permissions.unevenNodes.include(name) }
             if disks.work == .urgent { permissions.isDiskFilling = true }
         }
-        let isFrozen =
-            PlanningMutant.keepsOldLeaderCounts.isActive
-            && situation.directives.records.contains { $0.isActive && $0.backfill != nil }
-        if permissions.isCalm, permissions.backfills.isEmpty, !isFrozen { nodeEvents.noteCalm(basis.partitions) }
+        if permissions.isCalm, permissions.backfills.isEmpty { nodeEvents.noteCalm(basis.partitions) }
         if basis.isByLoad { permitBalancing(byLoadOf: basis, in: &permissions) }
         return permissions
     }
@@ -72,9 +68,7 @@ extension Coordinator {
         permissions.isLeaderPause = permissions.due == .copies && loadTrigger.isPausing(at: situation.now)
         // Balancing that has begun goes on to its aim, also if something else calls for another plan.
         let begun = self.basis.permissions.due
-        if begun < .relief, target.goals.contains(where: { $0.move.isBalance && !$0.isOver }),
-            !PlanningMutant.dropsBegunBalancing.isActive
-        {
+        if begun < .relief, target.goals.contains(where: { $0.move.isBalance && !$0.isOver }) {
             permissions.due = max(permissions.due, begun)
         }
     }
@@ -95,9 +89,7 @@ extension Coordinator {
         var plan = try automaticPlan()
         let isIdle = !plan.moves.contains(where: isAdoptable)
         // A full disk cannot wait until every node is back.
-        let isUrgent =
-            (basis.permissions.wanted == .relief || basis.permissions.isDiskFilling) && target.isReached
-            && !PlanningMutant.proposesReliefLate.isActive
+        let isUrgent = (basis.permissions.wanted == .relief || basis.permissions.isDiskFilling) && target.isReached
         let isSettled = isIdle && (basis.permissions.isCalm || isUrgent)
         if isSettled { try propose() } else { approvals.proposal = nil }
         if isSettled, approvals.proposal == nil { endWaitForRacks() }
@@ -107,9 +99,7 @@ extension Coordinator {
         plan.moves += approved
         guard isIdle, target.isReached else { return plan }
         // No plan by load fills a node while another one is in maintenance.
-        let isPostponed =
-            basis.isByLoad && basis.nodes.contains { $0.state == .maintenance }
-            && !PlanningMutant.endsBackfillsEarly.isActive
+        let isPostponed = basis.isByLoad && basis.nodes.contains { $0.state == .maintenance }
         for backfill in basis.permissions.backfills where !(isPostponed && backfill.isForReplicas) {
             guard let record = situation.directives.active(.backfill(backfill.node)) else { continue }
             let isProposed = backfill.isForReplicas && basis.permissions.needsApprovalForCopies
@@ -127,16 +117,15 @@ extension Coordinator {
         guard !isReplacing else { return try permitted(plan(basis, for: duties)) }
         guard !balancesFreely else { return try plan(basis) }
         let isDue = permissions.act == .always && (permissions.due >= .copies || basis.hasSurplus)
-        if isDue || !permissions.joiners.isEmpty || PlanningMutant.balancesUnasked.isActive {
+        if isDue || !permissions.joiners.isEmpty {
             var input = permissions.act == .always && permissions.due == .relief ? basis.relievingFullDisks : basis
             // The rest of a plan is uneven if its copies between the other nodes are left out. And each plan by load
             // would find more such copies, so the backfill would never end.
-            if !isDue, !PlanningMutant.thinsJoinersPlans.isActive { input.takers = permissions.joiners }
-            if permissions.act == .always, PlanningMutant.joinersBalanceAll.isActive { input.takers = [] }
+            if !isDue { input.takers = permissions.joiners }
             if isDue { input.refusedTargets += noReturns }
             var plan = try permitted(self.plan(input))
             // Replicas that have to leave a crowded rack are placed with all nodes in mind, or they would move again.
-            if permissions.act == .always, !input.takers.isEmpty, !PlanningMutant.spreadsOnlyToJoiners.isActive,
+            if permissions.act == .always, !input.takers.isEmpty,
                 plan.moves.contains(where: { $0.class == .spread && isAdoptable($0) })
             {
                 input.takers = []
@@ -145,7 +134,7 @@ extension Coordinator {
             // Its leaders are balanced for copies that may have been left out.
             if plan.moves.contains(where: { $0.class != .leader && isAdoptable($0) }) { return plan }
         }
-        if permissions.isLeaderPause, !PlanningMutant.movesLeadersForCopies.isActive { permissions.due = .none }
+        if permissions.isLeaderPause { permissions.due = .none }
         let plan = try plan(basis, for: duties.union([.leader]))
         return plan.keeping(permissions.permitted(among: plan.moves, on: basis))
     }
@@ -153,7 +142,7 @@ extension Coordinator {
     /// Rules that keep rebalancing by load from undoing the last copies, which may have been planned for new nodes only.
     /// A repair or a drain may choose any node.
     private var noReturns: [PlacementRule] {
-        guard basis.isByLoad, !PlanningMutant.movesReplicasBack.isActive else { return [] }
+        guard basis.isByLoad else { return [] }
         let staying = Set(basis.nodes.lazy.filter { $0.state != .dead && $0.state != .draining }.map(\.id))
         return loadTrigger.recentCopies.flatMap { move -> [PlacementRule] in
             guard let partition = basis.partition(move.partition),

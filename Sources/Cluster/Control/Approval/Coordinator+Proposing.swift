@@ -19,8 +19,7 @@ extension Coordinator {
         var basis = basis
         for grown in basis.grown { basis.partitions[grown.place].replicationFactor = grown.replicationFactor }
         if approvals.proposal?.stands(on: basis, circumstances: circumstances, approval: basis.permissions.approval)
-            == true,
-            !PlanningMutant.proposesAnew.isActive
+            == true
         {
             return
         }
@@ -64,9 +63,7 @@ extension Coordinator {
 
     /// The previous coordinator's balancing is what an approval in force covers.
     mutating func inheritApproval() {
-        guard let record = situation.directives.active(.approval), !PlanningMutant.forgetsApprovals.isActive else {
-            return
-        }
+        guard let record = situation.directives.active(.approval) else { return }
         let open = target.goals.filter { !$0.isOver }
         guard !open.isEmpty else { return }
         approvals.begun = record
@@ -89,7 +86,7 @@ extension Coordinator {
             approvals.approved = []
             return []
         }
-        guard approval.circumstances == circumstances || PlanningMutant.approvesForEver.isActive else {
+        guard approval.circumstances == circumstances else {
             end(record, .void, "the nodes or the settings have changed since the proposal")
             return []
         }

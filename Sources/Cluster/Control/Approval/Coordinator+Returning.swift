@@ -31,19 +31,14 @@ extension Coordinator {
         var plan = planned
         let owed = Set(failbacks.flatMap { $0.failback?.marks ?? [] })
         // Leaders are uneven only until they are back.
-        if !owed.isEmpty, !PlanningMutant.balancesBeforeFailback.isActive {
-            plan.moves.removeAll { $0.class == .leader && $0.isBalance }
-        }
+        if !owed.isEmpty { plan.moves.removeAll { $0.class == .leader && $0.isBalance } }
         // A failback outlasts a cancellation of all moves.
-        guard situation.directives.active(.cancellation(nil)) == nil || PlanningMutant.cancelsFailbacks.isActive else {
-            return plan
-        }
+        guard situation.directives.active(.cancellation(nil)) == nil else { return plan }
         let (moving, active) = (Set(plan.moves.map(\.partition)), target.active)
         for name in basis.permissions.returnedNodes {
             let own = failbacks.filter { $0.failback?.node == name }
             // Two nodes that went at the same moment may both have led a partition. The first by name gets it back.
-            let earlier =
-                PlanningMutant.failsBackToTwoNodes.isActive ? [] : failbacks.prefix { $0.failback?.node != name }
+            let earlier = failbacks.prefix { $0.failback?.node != name }
             let marks = Set(own.flatMap { $0.failback?.marks ?? [] }).subtracting(
                 earlier.flatMap { $0.failback?.marks ?? [] })
             let formerlyLed = basis.partitions.filter {
@@ -105,7 +100,6 @@ extension Move {
     /// How much longer than usual the broker may refuse the move before it is given up. A broker that has just started
     /// may not reach all others yet, and a return that is given up is never tried again.
     var patienceWithRefusals: Nanoseconds {
-        reasons.first.flatMap(MoveReasonCode.init(of:)) == .leaderReturns && !PlanningMutant.endsFailbacksEarly.isActive
-            ? .seconds(45) : 0
+        reasons.first.flatMap(MoveReasonCode.init(of:)) == .leaderReturns ? .seconds(45) : 0
     }
 }

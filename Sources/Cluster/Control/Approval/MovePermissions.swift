@@ -1,5 +1,4 @@
 import Placement
-import SWIM
 
 /// What the coordinator may do now besides repairs and orders.
 struct MovePermissions: Equatable, Codable {
@@ -55,8 +54,7 @@ struct MovePermissions: Equatable, Codable {
     private func permits(_ move: Move) -> Bool {
         if needsApprovalForCopies, move.cause == .capacity { return false }
         guard act == .always else {
-            let isDuty =
-                ![.balance, .crowding, .surplus].contains(move.cause) || PlanningMutant.balancesUnasked.isActive
+            let isDuty = ![.balance, .crowding, .surplus].contains(move.cause)
             return isDuty || !move.add.isEmpty && move.add.allSatisfy(joiners.contains)
         }
         return !move.isBalance || due >= (move.class == .leader ? .leaders : .copies) || !joiners.isEmpty
@@ -66,7 +64,6 @@ struct MovePermissions: Equatable, Codable {
 extension ClusterConfiguration {
     /// The settings that say what is balanced and where it may go, as words.
     var balancing: [String] {
-        let constraints = PlanningMutant.approvesAgainstConstraints.isActive ? 0 : constraintsHash
-        return [balance.rawValue, "\(constraints)"] + unbalancedPatterns.sorted()
+        [balance.rawValue, "\(constraintsHash)"] + unbalancedPatterns.sorted()
     }
 }

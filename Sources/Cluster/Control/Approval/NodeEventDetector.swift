@@ -42,17 +42,14 @@ struct NodeEventDetector: Codable {
             let isMet = (!entry.hasSaidAll && (usesAdapter || hasPlanned)) || !met.insert(entry.id).inserted
             guard situation.act != .never else { continue }
             let isNew =
-                !isMet && (usesAdapter ? isNewBroker(entry, situation) : hasPlanned && !situation.isNamed(entry.id))
+                !isMet && (usesAdapter ? isNewBroker(entry) : hasPlanned && !situation.isNamed(entry.id))
             let isEmptied = situation.isGivenUp(entry) || situation.directives.emptying(of: entry.name) != nil
             let held = situation.directives.active(.backfill(entry.name))?.backfill
             if isNew || (isEmptied && situation.isNamed(entry.id)) {
-                guard !balancesFreely, held?.isForReplicas != true, !PlanningMutant.leavesJoinersEmpty.isActive else {
-                    continue
-                }
+                guard !balancesFreely, held?.isForReplicas != true else { continue }
                 found.append(.backfill(Backfill(node: entry.name, isForReplicas: true)))
             } else if situation.isOut(entry, usesAdapter: usesAdapter), situation.isNamed(entry.id), held == nil,
-                situation.directives.active(.failback(entry.name, page: 0)) == nil,
-                !PlanningMutant.keepsLeadersAway.isActive
+                situation.directives.active(.failback(entry.name, page: 0)) == nil
             {
                 noteFailback(entry, situation, table, balancesFreely: balancesFreely)
             }
@@ -77,21 +74,17 @@ struct NodeEventDetector: Codable {
                 .filter { situation.leader(of: $0) == entry.id }.map { Failback.mark(of: $0.id) }
         } else if balancesFreely {
             return
-        } else if let leads, !PlanningMutant.returnsMoreLeaders.isActive {
+        } else if let leads {
             marks = leads[entry.name] ?? []
         } else {
             return found.append(.backfill(Backfill(node: entry.name, isForReplicas: false)))
         }
-        let owedToOthers = Set(
-            PlanningMutant.failsBackTwice.isActive
-                ? [] : situation.directives.failbacks.flatMap { $0.failback?.marks ?? [] })
+        let owedToOthers = Set(situation.directives.failbacks.flatMap { $0.failback?.marks ?? [] })
         found += Failback.pages(of: entry.name, marks.filter { !owedToOthers.contains($0) }).map { .failback($0) }
     }
 
     /// The broker may have given it a few partitions before its agent has started.
-    private func isNewBroker(_ entry: Roster.Entry, _ situation: Situation) -> Bool {
-        if situation.isNamed(entry.id), PlanningMutant.fillsOnlyEmptyBrokers.isActive { return false }
-        guard !PlanningMutant.takesAgentsForJoiners.isActive else { return true }
+    private func isNewBroker(_ entry: Roster.Entry) -> Bool {
         guard let formerBrokers, let name = entry.attributes?.brokerName else { return false }
         return !formerBrokers.contains(name)
     }

@@ -74,11 +74,10 @@ struct Proposal: Codable {
     /// - Parameter approval: the one in force. Nodes begin to move between their disks as soon as they hear of it.
     /// - Complexity: O(replicas)
     func stands(on basis: PlanBasis, circumstances: UInt64, approval: Approval? = nil) -> Bool {
-        let isApproved: Bool = approval?.proposal == summary.id && !DiskMutant.voidsBegunApprovals.isActive
+        let isApproved: Bool = approval?.proposal == summary.id
         let (bytes, peaks) = (bytes(in: basis), ProposalSummary.Peaks(nodes: nodes, partitions: basis.partitions))
         func distance(_ one: UInt64, _ other: UInt64) -> UInt64 { max(one, other) - min(one, other) }
-        var missing = basis.crowdedPartitions.count { crowded.element($0, sortedBy: \.self) == nil }
-        if PlanningMutant.overlooksNewCrowding.isActive { missing = 0 }
+        let missing = basis.crowdedPartitions.count { crowded.element($0, sortedBy: \.self) == nil }
         return circumstances == summary.circumstances && nodes == basis.nodes
             && (isApproved || unevenNodes == basis.permissions.unevenNodes)
             && missing + changes.count { !$0.applies(to: basis) } <= changes.count / 10

@@ -20,11 +20,7 @@ struct RivalWatch: Codable {
     mutating func note(done move: Move, voting: ReplicaReport.Voting) {
         guard move.cause == .balance else { return }
         // Groups with votes change their leaders by themselves.
-        if move.class == .leader, voting == .none, let leader = move.leaderAfter,
-            !PlanningMutant.fightsLeaderRivals.isActive
-        {
-            promoted.insert(leader)
-        }
+        if move.class == .leader, voting == .none, let leader = move.leaderAfter { promoted.insert(leader) }
         guard !move.add.isEmpty else { return }
         relieved.formUnion(move.remove)
         filled.formUnion(move.add)
@@ -36,7 +32,7 @@ struct RivalWatch: Codable {
     /// - Complexity: O(partitions × log partitions) after balancing, else O(1).
     mutating func compare(_ basis: PlanBasis, with former: PlanBasis, _ goals: [PlacementTarget.Goal], at now: Instant)
     {
-        guard !relieved.isEmpty || !promoted.isEmpty, !PlanningMutant.fightsRivals.isActive else { return }
+        guard !relieved.isEmpty || !promoted.isEmpty else { return }
         // Nodes that have been replaced would stay until a rival appears.
         if max(relieved.count, filled.count) > basis.nodes.count {
             let names = basis.nodes.map(\.id)

@@ -5,7 +5,7 @@ extension Coordinator {
     mutating func reconfigure(_ configuration: ClusterConfiguration, at now: Instant) {
         let former = self.configuration
         ticks.abandon()
-        self.configuration = PlanningMutant.noBudget.isActive ? configuration.unbounded : configuration
+        self.configuration = configuration
         situation.configuration = configuration
         settling.configuration = configuration
         let rate = configuration.maximumBytesPerSecond

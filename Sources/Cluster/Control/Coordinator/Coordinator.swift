@@ -65,7 +65,7 @@ struct Coordinator: Codable {
 
     init(epoch: UInt64, configuration: ClusterConfiguration, at now: Instant) {
         self.epoch = epoch
-        self.configuration = PlanningMutant.noBudget.isActive ? configuration.unbounded : configuration
+        self.configuration = configuration
         situation = Situation(configuration, at: now)
         settling = Settling(configuration, at: now)
         bandwidth = Bandwidth(limit: configuration.maximumBytesPerSecond, at: now)

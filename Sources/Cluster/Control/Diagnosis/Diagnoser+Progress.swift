@@ -15,7 +15,6 @@ extension Diagnoser {
     /// Follows the progress of each replica that is out of sync, and gives up the followers that have provably failed.
     func noteProgress(in partition: inout Diagnosis, _ row: ReplicaTable.Row, after former: Diagnosis?) {
         guard partition.replicas.contains(where: { $0.condition != .inSync }) else { return }
-        guard !DiagnosisMutant.judgesOnlyNodes.isActive else { return }
         let canDecide = partition.standing.canDecide
         if !partition.upcomingVoters.isEmpty { partition.writes = row.traffic }
         for (place, replica) in partition.replicas.enumerated() where isBehind(replica, in: partition, row) {
@@ -48,15 +47,15 @@ extension Diagnoser {
     ) {
         let position = report?.ownPosition
         // Without a position, a falling lag still shows progress.
-        let isMeasured = position != nil || DiagnosisMutant.discardsWithoutProof.isActive
+        let isMeasured = position != nil
         progress.advance(to: position?.value ?? report?.bytes ?? 0, isMeasured: isMeasured)
         // A broker may stop its replicas for maintenance, so a stall there is only reported.
-        let isInMaintenance = self[replica.id].state == .maintenance && !DiagnosisMutant.rebuildsInMaintenance.isActive
+        let isInMaintenance = self[replica.id].state == .maintenance
         defer { if isInMaintenance { progress.excuseStall(beyond: configuration.stallPatience) } }
         guard isPolledInTime(replica.id), !isInMaintenance || replica.condition != .unreached else {
             return progress.missPoll(at: now)
         }
-        progress.resume(isRising: position?.isRising == true && !DiagnosisMutant.forgetsLateProgress.isActive)
+        progress.resume(isRising: position?.isRising == true)
         // Polls may be far apart, so only its own agent can tell that a position has stopped rising.
         let patience = position?.isRising == true ? .max : configuration.stallPatience
         // That needs no word from its leader.
@@ -95,7 +94,6 @@ extension Diagnoser {
 
     private func isPolledInTime(_ id: MemberID) -> Bool {
         let node = self[id]
-        if DiagnosisMutant.timesSlowPolls.isActive { return true }
         return node.standing.isSpeaking && !node.standing.isSlow && node.standing.agent == .alive
     }
 
@@ -104,7 +102,6 @@ extension Diagnoser {
         guard report.group.leader == partition.group.leader, replica.condition != .unknown,
             self[replica.id].standing.state == .serving
         else { return false }
-        if DiagnosisMutant.rebuildsCompleteReplicas.isActive { return true }
         // A complete replica that is out of sync lacks only its connection.
         return !report.isCaughtUp || report.bytes < partition.bytes
     }
@@ -114,9 +111,6 @@ extension ReplicaReport {
     /// A broker that was written for Muster reports its replica's own size whenever that changes.
     fileprivate var ownPosition: Position? {
         if voting == .promoted { return Position(value: bytes, isStill: true) }
-        if DiagnosisMutant.takesLagForProgress.isActive {
-            return position.map { _ in Position(value: bytes, isStill: true) }
-        }
         return position
     }
 }

@@ -32,7 +32,7 @@ struct Diagnoser: BrokerEvidence {
         }
         if !partition.hasLearners, let report = row.report(on: group) {
             partition.preferredLeader = report.preferredLeader
-            partition.upcomingVoters = DiagnosisMutant.fightsBrokers.isActive ? [] : report.upcomingVoters
+            partition.upcomingVoters = report.upcomingVoters
         }
         partition.surplusVoters = row.surplusVoters(of: group)
         partition.nonVoters = row.nonVoters(of: group)
@@ -43,9 +43,7 @@ struct Diagnoser: BrokerEvidence {
         }
         partition.need = need(of: partition, row)
         noteSoleCopies(in: &partition, row)
-        partition.hasUnlistableVoter =
-            partition.voting == .none && group.voters.contains { self[$0].isUnlistable }
-            && !DiagnosisMutant.reordersCordonedLists.isActive
+        partition.hasUnlistableVoter = partition.voting == .none && group.voters.contains { self[$0].isUnlistable }
         partition.leaderChange = leaderChange(of: partition)
         partition.laggards = laggards(of: partition, row)
         // Without votes, the broker returns the leadership by itself as soon as it can.
@@ -61,9 +59,7 @@ struct Diagnoser: BrokerEvidence {
     /// Whether a lost election says anything against a node. A broker that drains itself gives up its leaders before its
     /// agent can report why.
     private func isCandidate(_ id: MemberID) -> Bool {
-        guard self[id].presence == .present else { return false }
-        if DiagnosisMutant.takesDrainsForDefeats.isActive { return true }
-        return !self[id].isStopping
+        self[id].presence == .present && !self[id].isStopping
     }
 
     // MARK: - Replicas
@@ -81,7 +77,7 @@ struct Diagnoser: BrokerEvidence {
         // failed disk from one that is behind.
         if report == nil, node.hasFailedDisk || replica.condition >= .unknown {
             // A node's reports are incomplete for a moment whenever a poll fails. The delay goes on then.
-            let goesOn = DiagnosisMutant.restartsLossDelays.isActive ? node.hasReported : node.standing.isPresent
+            let goesOn = node.standing.isPresent
             replica.missingSince = (goesOn ? former?[id]?.missingSince : nil) ?? (node.hasReported ? now : nil)
         }
         // Muster names the leaders of such groups, so a broker that is silent for a moment must not count as gone.
@@ -136,14 +132,13 @@ struct Diagnoser: BrokerEvidence {
     /// A node that has failed one copy may still complete its others.
     private func hasFailedToCopy(_ replica: Diagnosis.Replica, in partition: Diagnosis) -> Bool {
         guard self[replica.id].hasFailedCopy else { return false }
-        if DiagnosisMutant.discardsBesideFailedCopies.isActive { return true }
         guard let progress = partition.progress(of: replica.id) else { return true }
         return progress.state == .disconnected || progress.hasFailed(for: configuration.stallAfter, at: now)
     }
 
     private func laggards(of partition: Diagnosis, _ row: ReplicaTable.Row) -> Int {
         // Kafka throttles the followers together with a copy, so a lower rate would keep them behind.
-        guard partition.upcomingVoters.isEmpty || DiagnosisMutant.yieldsToTheThrottled.isActive else { return 0 }
+        guard partition.upcomingVoters.isEmpty else { return 0 }
         let count = partition.voters.count { replica in
             replica.condition == .catchingUp && self[replica.id].standing.canTake && !self[replica.id].isEmptied
         }
@@ -168,11 +163,10 @@ struct Diagnoser: BrokerEvidence {
         }
         if partition.hasUnlistableVoter, self[leader].isEmptied { return .withMove }
         // A broker that is down may have been cordoned, which no poll shows.
-        let isInDoubt =
-            partition.voters.contains { $0.presence == .gone } && !DiagnosisMutant.reordersCordonedLists.isActive
+        let isInDoubt = partition.voters.contains { $0.presence == .gone }
         let isBrief = partition.voting == .none && (partition.bytes <= MoveTime.smallCopy || isInDoubt)
         let hasTime = self[leader].isEmptied && !self[leader].isStopping
-        return isBrief && hasTime && !DiagnosisMutant.changesLeadersTwice.isActive ? .withMove : .now
+        return isBrief && hasTime ? .withMove : .now
     }
 
     private func need(of partition: Diagnosis, _ row: ReplicaTable.Row) -> Diagnosis.Need {
@@ -186,8 +180,7 @@ struct Diagnoser: BrokerEvidence {
         if !partition.hasQuorum {
             // The planner counts on members that may return, but until then nothing can be copied from them.
             let isAnyThere = voters.contains { $0.presence != .gone && $0.condition != .failed }
-            let mayBePlanned = hasLostNode && !DiagnosisMutant.copiesFromTheAway.isActive
-            if isAnyThere || mayBePlanned { return .awaitQuorum(answering: voters.count(where: \.isAnswering)) }
+            if isAnyThere || hasLostNode { return .awaitQuorum(answering: voters.count(where: \.isAnswering)) }
         } else if hasLostNode, partition.hasLearners, !partition.isLed, partition.standing.inSync == 0 {
             return .awaitLeader
         }
@@ -198,9 +191,7 @@ struct Diagnoser: BrokerEvidence {
     /// The voters of another group for the same partition: a majority of them reports it, and it shares no member with
     /// this one.
     private func duplicate(of partition: Diagnosis, _ row: ReplicaTable.Row) -> [MemberID]? {
-        guard partition.hasLearners, partition.replicas.last?.role == .leftover,
-            !DiagnosisMutant.mergesIncarnations.isActive
-        else { return nil }
+        guard partition.hasLearners, partition.replicas.last?.role == .leftover else { return nil }
         let others = row.holders.filter { partition[$0.owner] == nil && self[$0.owner].standing.isPresent }
         return others.map(\.report.group).first { rival in
             let supporters = others.count { $0.report.group == rival && rival.voters.contains($0.owner) }
@@ -213,6 +204,6 @@ extension ClusterConfiguration {
     /// How long a replica must be unreported before it is copied again. A learner has less time, because its partition
     /// lacks a replica meanwhile.
     func lossDelay(of role: Diagnosis.Replica.Role) -> Nanoseconds {
-        DiagnosisMutant.silenceMeansLoss.isActive ? 0 : max(stabilize, role == .voter ? recoverAfter : startPatience)
+        max(stabilize, role == .voter ? recoverAfter : startPatience)
     }
 }

@@ -68,11 +68,11 @@ struct Diagnoses: Codable {
         nodes = diagnoser.nodes
         partitions += repeatElement(.absent, count: max(0, table.rows.count - partitions.count))
         var stale = updated.map { table.rowsChanged(since: $0.revision) } ?? Array(table.rows.indices)
-        for row in timed where !DiagnosisMutant.missesDeadlines.isActive {
+        for row in timed {
             if let deadline = self[row]?.recheckAt, deadline <= diagnoser.now { stale.append(row) }
         }
         stale += behind.filter { self[$0]?.progressCheckAt.map { $0 <= diagnoser.now } ?? false }
-        if !changed.isEmpty, !DiagnosisMutant.keepsDiagnosesOfChangedNodes.isActive {
+        if !changed.isEmpty {
             generation += 1
             stale += table.rows.indices.filter { row in
                 // A partition without a diagnosis may exist again once a node that denied it is silent.

@@ -147,7 +147,7 @@ struct Diagnosis: Equatable, Codable {
         GroupStanding(
             voters: voters.map { .init(node: $0, condition: self[$0]?.condition ?? .catchingUp) }, leader: group.leader,
             replicationFactor: replicationFactor > 0 ? replicationFactor : voters.count,
-            voting: DiagnosisMutant.wantsMajorities.isActive ? .atOnce : voting, minInSync: minInSync, phase: phase,
+            voting: voting, minInSync: minInSync, phase: phase,
             nonVoters: nonVoters.map { $0 + voters.filter { self[$0] == nil } })
     }
 

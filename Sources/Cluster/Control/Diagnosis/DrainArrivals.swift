@@ -34,8 +34,7 @@ struct DrainArrivals: Codable {
 extension Situation {
     /// One hold for each node that is not empty because new partitions keep arriving there.
     var arrivals: [Hold] {
-        guard !DiagnosisMutant.hidesArrivals.isActive else { return [] }
-        return diagnoses.arrivals.ongoing(at: now)
+        diagnoses.arrivals.ongoing(at: now)
             .filter { diagnoses[node: $0.member].isEmptied && isNamed($0.member) }
             .map { .arriving(name: roster.name(of: $0.member), example: $0.example.description) }
     }

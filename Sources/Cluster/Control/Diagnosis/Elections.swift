@@ -50,8 +50,7 @@ struct Elections: Equatable, Codable {
         _ group: GroupConfiguration, isAsked: Bool, isStopping: (MemberID) -> Bool = { _ in false },
         isWell: (MemberID) -> Bool, pause: Nanoseconds, at now: Instant
     ) {
-        let isHandingOver =
-            handsOverUntil.map { now < $0 } ?? false && !DiagnosisMutant.takesLateTransfersForDefeats.isActive
+        let isHandingOver = handsOverUntil.map { now < $0 } ?? false
         defer {
             handsOverUntil =
                 leader.map(isStopping) == true
@@ -66,11 +65,7 @@ struct Elections: Equatable, Codable {
         if let index = defeats.firstIndex(where: { $0.member == winner }) {
             defeats[index].until = min(defeats[index].until, now)
         }
-        guard let former, group.voters.contains(former), !isAsked, !isHandingOver,
-            !DiagnosisMutant.overrulesElections.isActive
-        else {
-            return
-        }
+        guard let former, group.voters.contains(former), !isAsked, !isHandingOver else { return }
         let doubled = defeats.first { $0.member == former }?.pause.multipliedSaturating(by: 2) ?? pause
         let length = min(doubled, pause.multipliedSaturating(by: Self.longestPause))
         defeats.removeAll { $0.member == former }

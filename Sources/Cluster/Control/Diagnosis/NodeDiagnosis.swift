@@ -1,5 +1,4 @@
 import Placement
-import SWIM
 
 /// Everything about a node that the ``Diagnosis`` of a partition depends on.
 struct NodeDiagnosis: Equatable, Codable {
@@ -12,7 +11,7 @@ struct NodeDiagnosis: Equatable, Codable {
         case agentless
         case gone
 
-        var isAway: Bool { self == .gone || (self == .brokerLost && !StateMutant.takesAgentsForBrokers.isActive) }
+        var isAway: Bool { self == .gone || self == .brokerLost }
     }
 
     /// The defaults describe a member that is not known.

@@ -50,8 +50,7 @@ struct ReplicationFlows: Equatable, Codable {
         (busyLinks, blockedLinks) = (busyLinks.sorted().withoutRepetitions, blockedLinks.sorted().withoutRepetitions)
         senders.sort()
         doubtfulLinks = Self.doubtfulLinks(among: diagnoses.withProgress, serving: serving)
-        guard !DiagnosisMutant.blamesFollowersForLeaders.isActive else { return }
-        let witnesses = DiagnosisMutant.blamesLeadersForOneFollower.isActive ? 1 : 2
+        let witnesses = 2
         starvingLeaders = suspects.sorted().withoutRepetitions.filter { leader in
             !serving.contains(leader) && starved[leader]?.count ?? 0 >= witnesses
         }
@@ -93,13 +92,11 @@ struct ReplicationFlows: Equatable, Codable {
     /// Whether a replica advances between two brokers, in either direction. Its data may hold up all other replicas
     /// there, and their acknowledgements.
     func isBusy(between one: MemberID, _ other: MemberID) -> Bool {
-        if DiagnosisMutant.discardsQueuedReplicas.isActive { return false }
-        return busyLinks.element(Link(one, other), sortedBy: \.self) != nil
+        busyLinks.element(Link(one, other), sortedBy: \.self) != nil
     }
 
     /// Whether that replica's data also keeps the two from hearing each other.
     func isBlocked(between one: MemberID, _ other: MemberID) -> Bool {
-        if DiagnosisMutant.excusesStoppedReplicas.isActive { return isBusy(between: one, other) }
-        return isBusy(between: one, other) && blockedLinks.element(Link(one, other), sortedBy: \.self) != nil
+        isBusy(between: one, other) && blockedLinks.element(Link(one, other), sortedBy: \.self) != nil
     }
 }

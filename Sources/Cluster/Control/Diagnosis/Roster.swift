@@ -63,7 +63,7 @@ struct Roster {
         }
         /// Whether its broker says that it leads nothing and takes no replicas now.
         var isBrokerDrained: Bool {
-            isPresent && attributes?.isBrokerDrained ?? false && !DiagnosisMutant.ignoresDrainedBrokers.isActive
+            isPresent && attributes?.isBrokerDrained ?? false
         }
         /// Whether a broker that takes whole lists of replicas refuses each new one that has this node.
         var isUnlistable: Bool { isBrokerDrained || isPresent && isCordonedInBroker }

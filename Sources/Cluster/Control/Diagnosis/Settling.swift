@@ -35,8 +35,7 @@ struct Settling: Codable {
 
     mutating func note(_ changes: StateChanges, at now: Instant) {
         // A broker that freezes again and again changes its agent's attributes each time, and must not hold up repairs.
-        let lasting: StateChanges = DiagnosisMutant.waitsOutFreezes.isActive ? [.presence, .attributes] : [.presence]
-        if !changes.isDisjoint(with: lasting) { members.note(at: now, pause: configuration.stabilize) }
+        if changes.contains(.presence) { members.note(at: now, pause: configuration.stabilize) }
         if !changes.isDisjoint(with: [.groups, .attributes]) { groups.note(at: now, pause: configuration.stabilize) }
     }
 
@@ -44,16 +43,14 @@ struct Settling: Codable {
     var settledAt: Instant {
         let pause = configuration.stabilize
         // Applications may create and delete groups all day.
-        let churn = DiagnosisMutant.waitsOutChurn.isActive ? patience : pause.multipliedSaturating(by: 3)
+        let churn = pause.multipliedSaturating(by: 3)
         return max(min(members.at + pause, members.since + patience), min(groups.at + pause, groups.since + churn))
     }
 
     /// Until when plans wait; nil if they do not.
     mutating func waitUntil(_ situation: Situation) -> Instant? {
         var until = max(settledAt, calmAt ?? settledAt)
-        if isSuspicionOpen(in: situation), !DiagnosisMutant.plansAmidSuspicions.isActive {
-            until = max(until, situation.now + configuration.stabilize)
-        }
+        if isSuspicionOpen(in: situation) { until = max(until, situation.now + configuration.stabilize) }
         return until > situation.now ? until : nil
     }
 
@@ -91,7 +88,7 @@ struct Settling: Codable {
 
     /// When a mass loss has been over for long enough; nil if there was none.
     private var calmAt: Instant? {
-        DiagnosisMutant.forgetsStorms.isActive ? nil : massLossAt.map { max($0, stormAt ?? $0) + calm }
+        massLossAt.map { max($0, stormAt ?? $0) + calm }
     }
 
     /// How long a mass loss must have been over. A storm of suspicions has pauses as long as a suspicion or two. A plan
@@ -100,6 +97,6 @@ struct Settling: Codable {
 
     /// How long plans wait at the most for changes or suspicions that never end.
     private var patience: Nanoseconds {
-        DiagnosisMutant.endlessPatience.isActive ? .max : calm.multipliedSaturating(by: 3)
+        calm.multipliedSaturating(by: 3)
     }
 }

@@ -31,7 +31,7 @@ extension Situation {
             if entry.state == nil || entry.since <= time || loss.author == entry.id { return time }
             // It also covers a broker that was lost by then, whatever becomes of its agent.
             let wasBrokerLost = entry.brokerGoneFirstAt.map { $0 + configuration.stabilize <= time } ?? false
-            if wasBrokerLost, !DiagnosisMutant.voidsConfirmedLosses.isActive { return time }
+            if wasBrokerLost { return time }
         }
         guard !entry.isBrokerSeen else { return nil }
         return entry.isConfirmed || loss != nil ? entry.goneSince + configuration.recoverAfter : nil
@@ -61,7 +61,7 @@ extension Situation {
 
     /// Whether a member's agent is probably restarting while its broker runs on: the agent left a moment ago.
     func isRestarting(_ entry: Roster.Entry) -> Bool {
-        entry.state == .left && (awaitedUntil(entry) != nil || DiagnosisMutant.waitsForStopped.isActive)
+        entry.state == .left && awaitedUntil(entry) != nil
     }
 
     /// Whether a member's broker runs on without its agent: other brokers see it, or the agent is probably restarting.
@@ -77,7 +77,7 @@ extension Situation {
             return brokerGoneSince(entry).map { $0 + configuration.startPatience <= now } ?? false
         }
         // A broker whose replicas are all still catching up is not seen as healthy, but their leaders reach it.
-        if entry.contact == .reached, !DiagnosisMutant.losesReachedTargets.isActive { return false }
+        if entry.contact == .reached { return false }
         return !hasLivingBroker(entry) && awaitedUntil(entry) == nil
     }
 

@@ -9,13 +9,13 @@ extension Situation {
     ///   - pause: the operator's pause, if there is one.
     func brakes(hasQuorum: Bool, pause: Hold? = nil) -> [Hold] {
         var brakes: [Hold] = []
-        if !hasQuorum, !DiagnosisMutant.noQuorumNeeded.isActive {
+        if !hasQuorum {
             let voters = configuration.voters
             let missing = voters.filter { name in !roster.entries.contains { $0.isPresent && $0.name == name } }
             brakes.append(.noQuorum(missing: NameList(missing), voters: voters.count))
         }
         if let pause { brakes.append(pause) }
-        if let loss = massLoss, !DiagnosisMutant.noBrakes.isActive { brakes.append(loss) }
+        if let loss = massLoss { brakes.append(loss) }
         return brakes
     }
 
@@ -48,13 +48,12 @@ extension Situation {
     /// several members name it, because a single one can name anything. Members that are in maintenance, or whose loss
     /// an operator has confirmed, do not count: their absence is expected.
     private func isCounted(_ entry: Roster.Entry) -> Bool {
-        guard entry.isCorroborated || DiagnosisMutant.countsStrangers.isActive else { return false }
+        guard entry.isCorroborated else { return false }
         // Maintenance may also pause its process, which makes it suspect.
         if entry.state != .alive, directives.maintenanceEnd(of: entry.name, at: now) != nil { return false }
         if entry.isPresent {
             guard hasLostBroker(entry) else { return true }
-            return !directives.isConfirmed(entry.id)
-                && (isNamed(entry.id) || DiagnosisMutant.countsReplacedBrokers.isActive)
+            return !directives.isConfirmed(entry.id) && isNamed(entry.id)
         }
         // A loss that the node has confirmed itself, by leaving for good, still counts: one mistake may make many nodes
         // leave.
@@ -101,7 +100,7 @@ extension Situation {
                 open.append(entry)
             }
         }
-        guard open.count < missing.count, !DiagnosisMutant.countsOldLosses.isActive else { return missing }
+        guard open.count < missing.count else { return missing }
         dated.sort { $0.at != $1.at ? $0.at < $1.at : $0.entry.id < $1.entry.id }
         var most = dated[..<0]
         var first = 0

@@ -10,9 +10,9 @@ extension Situation {
 
     /// The member that leads a partition, or the one to which the broker is about to return the leadership.
     func leader(of partition: Diagnosis) -> MemberID? {
-        guard let preferred = partition.preferredLeader, roster.isPresent(preferred),
-            !DiagnosisMutant.evensOutStandIns.isActive
-        else { return partition.group.leader }
+        guard let preferred = partition.preferredLeader, roster.isPresent(preferred) else {
+            return partition.group.leader
+        }
         return preferred
     }
 
@@ -29,19 +29,16 @@ extension Situation {
         let exclusions = leaderExclusions[partition.id.topic]
         var barred = voters.filter { diagnoses[node: $0].isRelieved || isExcluded($0, by: exclusions) }
         // A flapping node keeps what its groups give it: a transfer would only be undone at its next election.
-        let flapping = voters.filter {
-            diagnoses[node: $0].isFlapping && $0 != partition.group.leader
-                && !DiagnosisMutant.handsOverToFlapping.isActive
-        }
+        let flapping = voters.filter { diagnoses[node: $0].isFlapping && $0 != partition.group.leader }
         var defeated = defeated(in: partition) + flapping
         guard let leader = partition.group.leader, diagnoses[node: leader].isRelieved else { return barred + defeated }
         var hasHeir: Bool { voters.contains { partition.isInSync($0) && !(barred + defeated).contains($0) } }
         // If no other voter can take over from a leader that has to step down, one that was voted out may lead.
-        if !hasHeir, !DiagnosisMutant.waitsOutDefeats.isActive { defeated = flapping }
+        if !hasHeir { defeated = flapping }
         // Only then a flapping one: its own freezes may be why the other was voted out.
         if !hasHeir { defeated.removeAll(where: flapping.contains) }
         // If every voter in sync is about to stop, those that stop after the leader may lead until then.
-        if !hasHeir, let turn = roster[leader]?.stopTurn, !DiagnosisMutant.leadsToTheEnd.isActive {
+        if !hasHeir, let turn = roster[leader]?.stopTurn {
             barred.removeAll { id in roster[id]?.stopTurn.map { turn < $0 } ?? false }
         }
         return barred + defeated
@@ -55,7 +52,7 @@ extension Situation {
     /// The member that has lost the leadership to a node that is restarting. A starting replica may call an election,
     /// which says nothing against the leader.
     func displacedLeader(of partition: Diagnosis) -> MemberID? {
-        guard let leader = partition.group.leader, !DiagnosisMutant.keepsStartersAsLeaders.isActive,
+        guard let leader = partition.group.leader,
             let failback = directives.active(.failback(roster.name(of: leader), page: 0))
         else { return nil }
         return partition.elections.lastDefeated(
@@ -91,7 +88,7 @@ extension Situation {
     ///
     /// - Parameter partitions: in order.
     func unbalancedTopics(among partitions: [Partition]) -> [String] {
-        guard !configuration.unbalancedPatterns.isEmpty, !DiagnosisMutant.balancesEveryTopic.isActive else { return [] }
+        guard !configuration.unbalancedPatterns.isEmpty else { return [] }
         var topics: [String] = []
         for partition in partitions where partition.id.topic != topics.last { topics.append(partition.id.topic) }
         return topics.filter(TopicPatterns(configuration.unbalancedPatterns).select)

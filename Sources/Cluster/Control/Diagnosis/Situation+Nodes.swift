@@ -14,7 +14,7 @@ extension Situation {
             var node = Node(
                 id: entry.name, domain: attributes.domain, weight: attributes.weight, state: state,
                 capacity: attributes.capacity)
-            if !DiagnosisMutant.ignoresSuccessors.isActive { node.successor = successor(of: entry).map(roster.name) }
+            node.successor = successor(of: entry).map(roster.name)
             return node
         }
         let order = directives.order(for: entry.name, at: now)
@@ -33,12 +33,11 @@ extension Situation {
             return node(successor(of: entry) == nil ? .cordoned : .draining)
         default: break
         }
-        if !entry.isPresent, DiagnosisMutant.recoversAtOnce.isActive { return node(.dead) }
         // A broker that runs on after its agent has left for good still serves its replicas until they have moved.
         if isGivenUp(entry) { return node(entry.isBrokerSeen ? .draining : .dead) }
         // Without its broker it keeps what it has, but leads nothing. A look may only be late, so for a broker that
         // elects by itself another one has to miss it, too.
-        let isOnlyLate = voting != .promoted && entry.contact != .unreached && !DiagnosisMutant.relievesTheLate.isActive
+        let isOnlyLate = voting != .promoted && entry.contact != .unreached
         return node(hasLostBroker(entry) && !isOnlyLate ? .maintenance : .cordoned)
     }
 
@@ -65,12 +64,11 @@ extension Situation {
     /// the second time the member gets nothing for as long as it counts as failed, even if no other one has room.
     mutating func noteOverfilled(_ id: MemberID) {
         overfilled.removeAll { $0 == id }
-        if roster[id].map(hasFailed) ?? false, !DiagnosisMutant.refillsDisks.isActive { overfilled.append(id) }
+        if roster[id].map(hasFailed) ?? false { overfilled.append(id) }
     }
 
     func hasNoRoom(_ entry: Roster.Entry) -> Bool {
-        let isEvicting: Bool =
-            entry.attributes?.facts.disks?.evicted.isEmpty == false && !DiskMutant.refillsEvictingNodes.isActive
+        let isEvicting: Bool = entry.attributes?.facts.disks?.evicted.isEmpty == false
         return entry.isFull || isEvicting || hasFailed(entry) && overfilled.contains(entry.id)
     }
 

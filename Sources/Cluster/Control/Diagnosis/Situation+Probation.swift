@@ -1,12 +1,10 @@
 import Placement
-import SWIM
 
 /// The members that have to earn their leaders and replicas back.
 extension Situation {
     /// Nil if the member is not on probation now.
     func probation(of entry: Roster.Entry) -> Probation? {
-        guard var probation = entry.probation, probation.until > now else { return nil }
-        if DiagnosisMutant.trustsFlapping.isActive { probation.isFlapping = false }
+        guard let probation = entry.probation, probation.until > now else { return nil }
         return probation.isFlapping || probation.failedCopy != nil ? probation : nil
     }
 
@@ -17,14 +15,14 @@ extension Situation {
 
     /// Whether the planner is to give a member nothing while another node is free.
     func isAvoided(_ entry: Roster.Entry) -> Bool {
-        isFlapping(entry) || hasFailed(entry) && !PlanningMutant.insistsOnFailed.isActive
+        isFlapping(entry) || hasFailed(entry)
     }
 
     /// The failbacks that may run soon. That of a flapping node may wait for hours, so it holds up nothing else.
     var dueFailbacks: [DirectiveEntry] {
         directives.failbacks.filter { record in
             let entry: Roster.Entry? = record.failback.flatMap { roster.id(named: $0.node) }.flatMap { roster[$0] }
-            return entry.map(isFlapping) != true || PlanningMutant.waitsForFlappingNodes.isActive
+            return entry.map(isFlapping) != true
         }
     }
 

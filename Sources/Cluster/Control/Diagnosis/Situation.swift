@@ -72,10 +72,7 @@ struct Situation: Codable {
     /// How many members must have been seen before partitions are created. Members that an operator has removed are
     /// subtracted, but only while no other one is missing: otherwise new members may have joined in their place.
     var expectedMembers: Int {
-        guard roster.entries.allSatisfy({ $0.isPresent || $0.isRemoved }), !DiagnosisMutant.expectsRemoved.isActive
-        else {
-            return configuration.expectedMembers
-        }
+        guard roster.entries.allSatisfy({ $0.isPresent || $0.isRemoved }) else { return configuration.expectedMembers }
         return configuration.expectedMembers - roster.entries.count(where: \.isRemoved)
     }
 
@@ -83,15 +80,14 @@ struct Situation: Codable {
     /// gives it up. So it does in `status`, which would otherwise miss a replica for which no plan has a reason.
     var nodeCount: Int {
         roster.entries.count { entry in
-            let isExpected = (entry.state == .dead && !DiagnosisMutant.overlooksEmptyDead.isActive) || isNamed(entry.id)
+            let isExpected = entry.state == .dead || isNamed(entry.id)
             return entry.isPresent || isExpected && !entry.isRemoved && !directives.isConfirmed(entry.id)
         }
     }
 
     /// Whether members are dead, and this node has not made sure yet that no more of them are.
     var mayMissDeaths: Bool {
-        search.isOpen && !DiagnosisMutant.plansWhileProbesFail.isActive
-            && roster.entries.contains { $0.state == .dead && isReplaceable($0) }
+        search.isOpen && roster.entries.contains { $0.state == .dead && isReplaceable($0) }
     }
 
     /// Whether plans still wait for members that have not said what they hold.
@@ -215,7 +211,7 @@ struct Situation: Codable {
             entry.attributes?.shared.act != nil && configuration.voters.contains(entry.name)
                 && (entry.isPresent || !entry.isRemoved && now - entry.since < configuration.recoverAfter)
         }
-        let others = DiagnosisMutant.actsByItsOwnSetting.isActive ? [] : voters.compactMap { $0.attributes?.shared.act }
+        let others = voters.compactMap { $0.attributes?.shared.act }
         act = others.reduce(isContested ? min(configuration.act, .onEvents) : configuration.act, min)
         if unsafeMoves != nil { act = .never }
     }

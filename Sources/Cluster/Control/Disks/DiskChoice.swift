@@ -35,9 +35,7 @@ struct DiskChoice {
     mutating func completing(
         _ turn: Turn, id: (String) -> MemberID?, planned: (PartitionID, String) -> String? = { _, _ in nil }
     ) -> Turn {
-        guard case .change(var change) = turn.outcome, change.next != .cancel, !DiskMutant.choosesNoDisk.isActive else {
-            return turn
-        }
+        guard case .change(var change) = turn.outcome, change.next != .cancel else { return turn }
         let group: Look.Group = change.group
         let chosen: [DiskName] = change.replicas.filter { group.member($0) == nil }.compactMap { name in
             guard let receiver = id(name) else { return nil }

@@ -127,7 +127,7 @@ struct DiskKeeper: Codable {
         let stalls = { (id: PartitionID) -> Bool in
             guard let replica = layout.replica(of: id), !replica.isArriving, !evicted.contains(id) else { return false }
             return !cluster.acceptingStalls.contains(layout.disks[replica.disk].path)
-                && look.group(of: id)?.copyStopsWrites == true && !DiskMutant.evictsDespiteStalls.isActive
+                && look.group(of: id)?.copyStopsWrites == true
         }
         obstacle =
             (isSettled ? planner.stranded.first(where: stalls) : nil).map {
@@ -168,7 +168,7 @@ struct DiskKeeper: Codable {
 
     private func mayBalance(_ cluster: Circumstances, at now: Instant) -> Bool {
         guard cluster.permission == .start, cluster.isQuiet || isUrgent else { return false }
-        if isUrgent || cluster.isApproved || DiskMutant.balancesDisksUnasked.isActive { return true }
+        if isUrgent || cluster.isApproved { return true }
         return cluster.patience.map { now - (unevenSince ?? now) >= $0 } ?? false
     }
 

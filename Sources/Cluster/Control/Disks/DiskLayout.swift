@@ -149,7 +149,7 @@ struct DiskLayout {
         let slack: UInt64 = min(16 << 20, first.capacity / 200)
         let both: UInt64 = held[one] + held[other]
         return first.capacity == second.capacity && max(first.used, second.used) - min(first.used, second.used) <= slack
-            && both > slack && first.used >= both - both / 10 && !DiskMutant.countsSharedTwice.isActive
+            && both > slack && first.used >= both - both / 10
     }
 
     // MARK: - Reading
@@ -187,7 +187,7 @@ struct DiskLayout {
     /// The disks that have more data beside their replicas than another disk. That may be old copies, which the broker is
     /// about to delete.
     var disksWithOldCopies: [Int] {
-        let working: [Int] = disks.indices.filter { disks[$0].state != .failed && !DiskMutant.countsOldCopies.isActive }
+        let working: [Int] = disks.indices.filter { disks[$0].state != .failed }
         let least: UInt64 = working.map { disks[$0].share(of: unlisted[$0]) }.min() ?? 0
         return working.filter { disks[$0].share(of: unlisted[$0]) > least.addingSaturating(DiskUse.percent) }
     }

@@ -84,7 +84,7 @@ struct DiskMover: Codable {
             time = time.addingSaturating(pace.duration(for: move.bytes, of: move.partition))
             return true
         }
-        if let batch, time > 0, pace.limit > 0, !DiskMutant.burstsUnchecked.isActive {
+        if let batch, time > 0, pace.limit > 0 {
             aheadUntil = max(aheadUntil ?? batch.startedAt, batch.startedAt) + min(time, .seconds(86_400))
         }
         // The next request takes a moment.
@@ -116,7 +116,7 @@ struct DiskMover: Codable {
             requests = next.filter { fits($0, in: layout, pace: pace) }.map { ($0.partition, $0.target) }
         }
         var rate: UInt64? = partitions.map(pace.rate).max()
-        if isAhead && !queue.isEmpty || DiskMutant.leavesDiskThrottle.isActive { rate = rate ?? layout.report.rate }
+        if isAhead && !queue.isEmpty { rate = rate ?? layout.report.rate }
         let isRateDue: Bool = rate != layout.report.rate && (rate == nil || layout.report.unthrottled == nil)
         guard !requests.isEmpty || isRateDue else { return nil }
         var change: DiskChange = DiskChange(node: layout.node, rate: rate)
@@ -160,7 +160,7 @@ struct DiskMover: Codable {
     }
 
     private func isStalled(_ copies: [BrokerDisks.Copy], at now: Instant) -> Bool {
-        !copies.isEmpty && now - (batch?.advancedAt ?? now) >= Self.patience && !DiskMutant.keepsStalledMoves.isActive
+        !copies.isEmpty && now - (batch?.advancedAt ?? now) >= Self.patience
     }
 
     private mutating func retry(_ copies: [BrokerDisks.Copy], in layout: DiskLayout) {
@@ -210,13 +210,11 @@ struct DiskMover: Codable {
         )
         if layout.disks[copy.target].state == .draining { return "that disk is being drained" }
         let lacking: UInt64 = layout.remainder(of: copy)
-        if target.free < lacking + pace.growth(during: lacking, of: copy.partition) + target.capacity / 20,
-            !DiskMutant.fillsTargets.isActive
-        {
+        if target.free < lacking + pace.growth(during: lacking, of: copy.partition) + target.capacity / 20 {
             return "that disk is running out of space"
         }
         let former: UInt64 = replica.disk < batch.free.count ? batch.free[replica.disk] : 0
-        guard source.free < former / 3, source.free < lacking, !DiskMutant.ignoresRetention.isActive else { return nil }
+        guard source.free < former / 3, source.free < lacking else { return nil }
         return "\(source.path) is filling while retention pauses"
     }
 }

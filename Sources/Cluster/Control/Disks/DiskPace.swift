@@ -12,8 +12,7 @@ struct DiskPace {
 
     /// How many brokers may move at once. A low limit is not divided, or writes would take all of each share.
     var lanes: Int {
-        limit == 0 || DiskMutant.multipliesRate.isActive
-            ? .max : max(1, min(brokers, Int(clamping: limit / MoveTime.firstRate)))
+        limit == 0 ? .max : max(1, min(brokers, Int(clamping: limit / MoveTime.firstRate)))
     }
 
     /// The throttle for the move of a partition.
@@ -32,8 +31,7 @@ struct DiskPace {
 
     /// By how much both disks grow meanwhile, because retention pauses during a move.
     func growth(during bytes: UInt64, of partition: PartitionID) -> UInt64 {
-        guard !DiskMutant.ignoresRetention.isActive else { return 0 }
-        return min(writes(partition).scaled(by: duration(for: bytes, of: partition), over: .seconds(1)), 1 << 53)
+        min(writes(partition).scaled(by: duration(for: bytes, of: partition), over: .seconds(1)), 1 << 53)
     }
 
     /// Whether the copy of a replica would catch up, and leave half of the free space of its disk.

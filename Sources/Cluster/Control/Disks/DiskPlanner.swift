@@ -1,5 +1,4 @@
 package import Placement
-import SWIM
 
 /// A replica that should be on a certain disk of its broker.
 package struct DiskMove: Hashable, Codable, Sendable {
@@ -51,9 +50,7 @@ struct DiskPlanner {
     init(_ layout: DiskLayout, pace: DiskPace, acceptsHazard: Bool = false) {
         (self.layout, self.pace, disks) = (layout, pace, layout.disks)
         // Kafka refuses all such moves while one of its disks has failed.
-        canMove =
-            (layout.report.hazard == nil || acceptsHazard || DiskMutant.movesOnUnsafe.isActive)
-            && !disks.contains { $0.state == .failed }
+        canMove = (layout.report.hazard == nil || acceptsHazard) && !disks.contains { $0.state == .failed }
         for replica in layout.replicas where replica.isLeaving { remove(replica.partition) }
         for copy in layout.report.copies where disks[copy.target].state != .draining { remove(copy.partition) }
     }
@@ -104,13 +101,11 @@ struct DiskPlanner {
             remove(replica.partition)
             moves.append(move(replica.partition, bytes: replica.bytes, from: replica.disk, to: target))
         }
-        if DiskMutant.evictsNothing.isActive { stranded = [] }
     }
 
     /// Other data may have come, and a broker forgets the disk that was chosen for a new replica when it restarts.
     private func isMisplaced(_ replica: DiskLayout.Replica) -> Bool {
         replica.isArriving && disks[layout.volumes[replica.disk]].isOverfull
-            && !DiskMutant.keepsMisplaced.isActive
     }
 
     private func move(_ partition: PartitionID, bytes: UInt64, from source: Int, to target: Int) -> DiskMove {

@@ -68,7 +68,7 @@ private struct Advisor {
         holders = health.partitions.away
         // The command goes by what this node knows now, and the coordinator's holds may be older.
         let running = view.members.filter { view.runningBrokers.contains($0.member.id) }.map(\.member.name)
-        let excused = DiagnosisMutant.confirmsRunningBrokers.isActive ? agentless : agentless + running
+        let excused = agentless + running
         missingBrokers = Set(missing).subtracting(excused).sorted()
     }
 
@@ -92,7 +92,6 @@ private struct Advisor {
 
     /// Whether the node would accept a command now, with the effect that its remedy states.
     func isAccepted(_ action: Remedy.Action) -> Bool {
-        guard !DiagnosisMutant.recommendsRefusedCommands.isActive else { return true }
         switch action {
         case .manual: return true
         case .confirm, .confirmDataLoss:
@@ -102,7 +101,7 @@ private struct Advisor {
             }
             // A confirmation does not give up a member that is only suspect.
             let isEarly = absent.contains { $0.state == .suspect && missingBrokers.contains($0.name) }
-            guard !isEarly || DiagnosisMutant.confirmsSuspects.isActive else { return false }
+            guard !isEarly else { return false }
             return view.isCoordinated && view.act != .never && !missingBrokers.isEmpty
         case .remove(let node): return (view.isCoordinated || view.voters.isEmpty) && !voters.needs(node)
         case .uncordon(let node): return view.members.contains { $0.member.name == node && $0.scheduling != .up }

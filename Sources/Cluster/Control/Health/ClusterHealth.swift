@@ -32,9 +32,7 @@ package struct ClusterHealth {
         // Its polls time out, but no leader misses it.
         let slow = absent.filter { $0.troubles.isSlow && partitions.unreached[$0.member.id] == nil }
         note(.brokerSilent, of: absent.map(\.member).filter { !slow.map(\.member).contains($0) }.map(\.name))
-        if !DiagnosisMutant.trustsRestartedAgents.isActive {
-            note(.reportAwaited, of: answering.filter(\.isReportFormer).map(\.member.name))
-        }
+        note(.reportAwaited, of: answering.filter(\.isReportFormer).map(\.member.name))
         noteUnreached(on: answering.map(\.member), of: view)
         for kind in BrokerComplaint.Kind.allCases {
             noteComplaints(kind, of: kind == .overduePoll ? answering + slow : answering)
@@ -43,7 +41,6 @@ package struct ClusterHealth {
             note(.leadersMissed, of: answering.filter(\.troubles.missesLeaders).map(\.member.name))
         }
         note(.memberDeaf, of: present.filter(\.troubles.isDeaf).map(\.member.name))
-        guard !DiagnosisMutant.takesSilenceForHealth.isActive else { return }
         note(.noAgent, of: view.strangers.map(\.name))
         // Usually the brokers without an agent are the reason, and they are named.
         guard view.strangers.isEmpty else { return }

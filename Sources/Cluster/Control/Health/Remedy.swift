@@ -1,5 +1,3 @@
-import SWIM
-
 /// What an operator can do about a state that Muster cannot leave by itself.
 ///
 /// It is a value so that the simulator can follow it, and check that it is accepted and that it helps.
@@ -70,9 +68,7 @@ package struct Remedy: Hashable, Sendable {
     /// The same advice, changed so that no restart loses messages that are only in memory. Nil if the broker has a
     /// procedure that has to come first.
     func protecting(_ groups: [VolatileGroup]) -> Remedy? {
-        guard let restarts, case .manual(let text) = action, !DiagnosisMutant.restartsMemories.isActive else {
-            return self
-        }
+        guard let restarts, case .manual(let text) = action else { return self }
         let affected = groups.filter { restarts.isEmpty || $0.nodes.contains(where: restarts.contains) }
         guard !affected.contains(where: \.hasProcedure) else { return nil }
         guard let group = affected.first(where: { !$0.isLed }) ?? affected.first else { return self }
@@ -95,7 +91,6 @@ package struct Remedy: Hashable, Sendable {
     package func ends(_ hold: HoldView) -> Bool {
         guard rule == hold.rule else { return false }
         if case .uncordon(let node) = action { return hold.subject == .node(node) }
-        if DiagnosisMutant.advisesByRule.isActive { return true }
         guard !nodes.isEmpty, case .node(let node) = hold.subject else { return true }
         return nodes.contains(node)
     }

@@ -34,15 +34,13 @@ struct Backoff: Codable {
 
     /// The copies take more than their share, so the followers tell nothing about it.
     mutating func noteExcess(at now: Instant) {
-        if case .least = state, !StepMutant.excusesWithoutYielding.isActive { state = .least(since: now) }
+        if case .least = state { state = .least(since: now) }
     }
 
     mutating func note(laggards: Int, isCopying: Bool, at now: Instant) {
         otherLaggards = min(otherLaggards, laggards)
-        if case .least(let since) = state, now - since >= Self.patience, !StepMutant.yieldsForEver.isActive {
-            otherLaggards = laggards
-        }
-        let backsOff = laggards > otherLaggards && isCopying && !StepMutant.ignoresLag.isActive
+        if case .least(let since) = state, now - since >= Self.patience { otherLaggards = laggards }
+        let backsOff = laggards > otherLaggards && isCopying
         let next = backsOff ? max(Self.leastShare, share / 2) : min(1_000, share + share / 2)
         guard next != share, now - changedAt >= Self.interval else { return }
         state = next == 1_000 ? .full : next == Self.leastShare ? .least(since: now) : .reduced(next)

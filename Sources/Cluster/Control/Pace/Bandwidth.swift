@@ -19,7 +19,6 @@ struct Bandwidth: Codable {
     mutating func resetWrites() { (writes, recoveryWrites) = (inheritedWrites, inheritedWrites) }
 
     mutating func note(writes rate: UInt64, in lane: MoveLane) {
-        guard !StepMutant.budgetsNoWrites.isActive else { return }
         writes = writes.addingSaturating(rate)
         if lane == .recovery { recoveryWrites = recoveryWrites.addingSaturating(rate) }
     }

@@ -31,7 +31,7 @@ struct CapacitySearch: Codable {
     }
 
     mutating func noteQuickCopy(of bytes: UInt64) {
-        guard case .probing(let rate, let until) = state, !StepMutant.staysSlow.isActive else { return }
+        guard case .probing(let rate, let until) = state else { return }
         state = .probing(min(rate + 2 * min(bytes, SendingRate.most), SendingRate.most), until: until)
     }
 
@@ -50,12 +50,11 @@ struct CapacitySearch: Codable {
         switch state {
         case .settled(let missed, _) where capacity >= missed / 4 * 3:
             // The broker had not got that rate yet when the search ended.
-            guard reduced == nil, !StepMutant.trustsFirstMeasurements.isActive else { break }
+            guard reduced == nil else { break }
             probe(above: max(missed, capacity), at: now)
         case .probing(let rate, let until) where until <= now && capacity >= rate / 4 * 3:
             probe(above: max(rate, capacity), at: now)
-        case .probing(let rate, _)
-        where capacity >= (reduced ?? .max) / 4 * 3 && !StepMutant.takesBackoffForCapacity.isActive:
+        case .probing(let rate, _) where capacity >= (reduced ?? .max) / 4 * 3:
             // The copies reach all that they may, so the link has not been tried.
             state = .probing(rate, until: now + Self.stepInterval)
         case .probing(let rate, let until) where until <= now:
@@ -70,7 +69,6 @@ struct CapacitySearch: Codable {
     }
 
     private mutating func probe(above rate: UInt64, at now: Instant) {
-        guard !StepMutant.staysSlow.isActive else { return }
         state = .probing(min(2 * rate, SendingRate.most), until: now + Self.stepInterval)
     }
 }

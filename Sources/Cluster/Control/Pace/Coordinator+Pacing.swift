@@ -18,8 +18,8 @@ extension Coordinator {
     func source(of goal: Goal, _ partition: Diagnosis?) -> Source? {
         guard !goal.change.isCreation, let partition, let leader = partition.group.leader else { return nil }
         guard !goal.receivers.isEmpty else { return nil }
-        let isLarge = needsThrottle(partition.bytes) || StepMutant.throttlesSmallCopies.isActive
-        let isUrgent = goal.lane == .recovery && partition.standing.isAtRisk && !StepMutant.repairsGently.isActive
+        let isLarge = needsThrottle(partition.bytes)
+        let isUrgent = goal.lane == .recovery && partition.standing.isAtRisk
         return Source(id: leader, isUrgent: isUrgent, isThrottled: isLarge && throttles(leader))
     }
 
@@ -76,9 +76,7 @@ extension Coordinator {
                 let partition = situation.diagnosis(of: row.id, in: table), let source = source(of: goal, partition)
             else { continue }
             // The followers of a partition that is being copied are no sign of a full link.
-            if goal.receivers.contains(where: partition.group.voters.contains),
-                !DiagnosisMutant.yieldsToTheThrottled.isActive
-            {
+            if goal.receivers.contains(where: partition.group.voters.contains) {
                 excused[source.id, default: 0] += partition.laggards
             }
             var rate = bandwidth.rates[source.id] ?? SendingRate(at: now)
@@ -95,7 +93,7 @@ extension Coordinator {
                 rate.noteEnd(of: goal.bytes, after: now - (transfer.flow.underWaySince ?? now))
             }
             // No rate helps a copy that has not begun. It may wait for a follower, whose gains are progress, too.
-            let begun = copying.count { row.holder($0) != nil || StepMutant.starvesBeforeItsStart.isActive }
+            let begun = copying.count { row.holder($0) != nil }
             transfer.flow.note(copied: row.bytes(on: goal.receivers), lacking: lacking, receivers: begun, at: now)
             target.goals[index].transfer = transfer
             bandwidth.rates[source.id] = rate

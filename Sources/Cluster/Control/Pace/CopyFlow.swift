@@ -34,7 +34,7 @@ struct CopyFlow: Codable {
 
     /// - Parameter receivers: how many members copy now. When that changes, gains count from the present `lacking`.
     mutating func note(copied: UInt64, lacking: UInt64, receivers: Int, at now: Instant) {
-        if receivers != self.receivers, !StepMutant.starvesAfterAHold.isActive { leastLacking = .max }
+        if receivers != self.receivers { leastLacking = .max }
         self.receivers = receivers
         let isNews = copied != self.copied
         (self.copied, self.lacking) = (copied, lacking)

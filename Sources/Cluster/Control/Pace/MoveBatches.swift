@@ -20,7 +20,7 @@ struct MoveBatches: Codable {
     /// When the last batch ended. Its stragglers do not count for this one.
     private var beganAt = Instant(nanoseconds: 0)
 
-    var isFull: Bool { if case .full = state { !StepMutant.startsAllAtOnce.isActive } else { false } }
+    var isFull: Bool { if case .full = state { true } else { false } }
 
     mutating func noteStart(_ scale: Scale, at now: Instant) {
         guard case .filling(let count) = state else { return }

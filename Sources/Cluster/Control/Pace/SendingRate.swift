@@ -61,9 +61,7 @@ struct SendingRate: Codable {
         let rate = isReduced ? usual : max(usual, Self.first)
         guard sample.isUrgent else { return rate }
         // An urgent copy does not wait for the next search: it may always take more than it has achieved.
-        return max(
-            rate, StepMutant.repairsAtKnownRate.isActive ? search.capacity : max(search.trial ?? 0, 2 * search.capacity)
-        )
+        return max(rate, max(search.trial ?? 0, 2 * search.capacity))
     }
 
     // MARK: - Starts
@@ -74,7 +72,6 @@ struct SendingRate: Codable {
     func permitsStart(in lane: MoveLane, isUrgent: Bool, isThrottled: Bool) -> Bool {
         let lacking = lane == .recovery ? sample.lackingForRecovery : sample.lacking
         if isUrgent { return lacking < 4 * Self.horizon * max(usual, search.trial ?? search.capacity) }
-        if StepMutant.startsWithoutPause.isActive { return true }
         guard isThrottled || budget.hasRoom(in: lane) else { return false }
         // A rate that is only being tried may be far too high, and the first one most of all.
         return switch search.trial {
@@ -94,7 +91,7 @@ struct SendingRate: Codable {
     /// - Parameter duration: for how long reports have found it under way.
     mutating func noteEnd(of bytes: UInt64, after duration: Nanoseconds) {
         floor = Self.least
-        let wasQuick = duration < .seconds(Self.horizon) || StepMutant.hurriesAfterSlowCopies.isActive
+        let wasQuick = duration < .seconds(Self.horizon)
         if wasQuick, !isReduced { search.noteQuickCopy(of: bytes) }
     }
 
@@ -113,9 +110,7 @@ struct SendingRate: Codable {
 
     private mutating func noteCopies(at now: Instant) {
         busyAt = now
-        if let gainedAt = sample.gainedAt, now - max(gainedAt, flooredAt) >= Self.starvation,
-            !StepMutant.starvesCopies.isActive
-        {
+        if let gainedAt = sample.gainedAt, now - max(gainedAt, flooredAt) >= Self.starvation {
             floor = min(2 * usual, Self.most)
             flooredAt = now
         }
@@ -130,9 +125,7 @@ struct SendingRate: Codable {
     private mutating func noteIdleness(at now: Instant) {
         if now - busyAt >= Backoff.interval { floor = Self.least }
         // A rate that was measured during a stall would hold the next copy up for minutes.
-        if !budget.hasRoom(in: .other), !isReduced, !StepMutant.waitsOutDebts.isActive {
-            search.restart(above: usual, at: now)
-        }
+        if !budget.hasRoom(in: .other), !isReduced { search.restart(above: usual, at: now) }
     }
 
     mutating func note(laggards: Int, at now: Instant) {

@@ -14,9 +14,7 @@ extension Coordinator {
 
         /// Whether these members are too few for a broker that takes their number for the replication factor.
         func areTooFew(_ members: [MemberID]) -> Bool {
-            guard let partition, partition.voting == .none, !PlanningMutant.shrinksForGood.isActive else {
-                return false
-            }
+            guard let partition, partition.voting == .none else { return false }
             return members.count < min(ordered ?? partition.replicationFactor, partition.voters.count)
         }
     }
@@ -68,8 +66,7 @@ extension Coordinator {
         // A member that died a moment ago may be back soon and lead again, or be the first of many. Until it is given
         // up, leaders are not balanced. New refusals are no reason for a new target either: the hold already names the
         // member that these groups wait for.
-        let isDelayed = isRecoveryDelayed && !PlanningMutant.evensOutLeadersAmidDelay.isActive
-        if isDelayed, adopted.contains(where: { $0.move.class == .leader && $0.move.isBalance }) {
+        if isRecoveryDelayed, adopted.contains(where: { $0.move.class == .leader && $0.move.isBalance }) {
             adopted.removeAll { $0.move.class == .leader && $0.move.isBalance }
             leavesOut = true
         }
@@ -82,12 +79,12 @@ extension Coordinator {
         let refused = publishedRefusals
         // No hold explains a replica without a place, or names a member of a partition that has no known group.
         let told = Set(target.refused.map(\.partition))
-        let placeless = PlanningMutant.delaysRefusals.isActive ? [] : Set(plan.refused.map(\.partition))
+        let placeless = Set(plan.refused.map(\.partition))
         let isUnexplained = refused.lazy.map(\.partition).contains {
             !told.contains($0) && (placeless.contains($0) || situation.diagnosis(of: $0, in: table) == nil)
         }
         let areRefusalsNew = !refused.isSame(as: target.refused)
-        let haveRefusalsChanged = areRefusalsNew && (!isDelayed || isUnexplained)
+        let haveRefusalsChanged = areRefusalsNew && (!isRecoveryDelayed || isUnexplained)
         // The hold may end without another input for the planner. Then the refusals are due.
         if areRefusalsNew, !haveRefusalsChanged { basis.leavesOut = true }
         target.backlog = []
@@ -102,9 +99,7 @@ extension Coordinator {
         if basis.isByLoad, !lasting.isEmpty { loadTrigger.noteCopies(lasting, at: situation.now) }
         if basis.permissions.due >= .copies, adopted.contains(where: \.move.isBalance) {
             // Its leaders suit the load only if that is known, and if all its copies are made.
-            let isComplete =
-                !leavesOut && basis.partitions.contains { $0.load != nil }
-                && !PlanningMutant.leadsAgainAfterCopies.isActive
+            let isComplete = !leavesOut && basis.partitions.contains { $0.load != nil }
             loadTrigger.notePlan(settlesLeaders: copying.isEmpty || isComplete, at: situation.now)
         }
         target.refused = refused
@@ -116,7 +111,7 @@ extension Coordinator {
     /// Repairs come first, and among them those of the groups that can spare the fewest replicas.
     private func mostUrgentFirst(_ goals: [Goal], in table: ReplicaTable) -> [Goal] {
         func spareReplicas(_ goal: Goal) -> Int {
-            guard goal.lane == .recovery, !PlanningMutant.repairsInOrder.isActive else { return .max }
+            guard goal.lane == .recovery else { return .max }
             return situation.diagnosis(of: goal.partition, in: table)?.standing.spareReplicas ?? .max
         }
         let ranks = goals.map { ($0.move.class, spareReplicas($0), $0.partition) }
@@ -135,9 +130,7 @@ extension Coordinator {
     private func goal(of planned: Move, _ subject: Subject) -> Goal? {
         let roster = situation.roster
         var move = planned
-        if let ordered = subject.ordered, move.class == .recover, subject.partition?.lacksReplica == false,
-            !PlanningMutant.resizesAsRepairs.isActive
-        {
+        if let ordered = subject.ordered, move.class == .recover, subject.partition?.lacksReplica == false {
             // A further replica is copied at the usual pace, and leaves the capacity for repairs free.
             (move.class, move.cause) = (.spread, .rule)
             move.reasons = [Self.reason(forResizingTo: ordered)] + move.reasons.dropFirst()
@@ -170,7 +163,7 @@ extension Coordinator {
         }
         // Where a new member votes at once, a lost one has to go if the group would have no quorum with both.
         if let partition = subject.partition, partition.voting == .atOnce, !added.isEmpty,
-            !partition.standing(with: members).canDecide, !PlanningMutant.repairsAllOrNothing.isActive
+            !partition.standing(with: members).canDecide
         {
             let gone = members.filter { situation.diagnoses[node: $0].isGivenUp }
             members.removeAll(where: gone.contains)
@@ -191,9 +184,7 @@ extension Coordinator {
     /// The goal that completes a change which an earlier coordinator or plan left unfinished, where the planner sees
     /// nothing to do.
     private func remainder(of subject: Subject) -> Goal? {
-        guard let partition = subject.partition, !subject.areTooFew(subject.placed),
-            !PlanningMutant.leavesUnfinished.isActive
-        else { return nil }
+        guard let partition = subject.partition, !subject.areTooFew(subject.placed) else { return nil }
         let (placed, group, upcoming) = (subject.placed, partition.group, partition.upcomingVoters)
         // The broker finishes its own change, unless the planner's input has given that up.
         guard upcoming.isEmpty || !upcoming.allSatisfy(placed.contains) else { return nil }

@@ -13,11 +13,7 @@ extension Coordinator {
 
     /// Whether a goal creates a partition on a member that too few voters remember.
     func isUnremembered(_ goal: Goal) -> Bool {
-        guard goal.change.isCreation, let remembered = situation.rememberedCreators,
-            !PlanningMutant.createsUnremembered.isActive
-        else {
-            return false
-        }
+        guard goal.change.isCreation, let remembered = situation.rememberedCreators else { return false }
         return !goal.change.target.allSatisfy { remembered.element($0, sortedBy: \.self) != nil }
     }
 
@@ -31,11 +27,11 @@ extension Coordinator {
             return Refusal(
                 row.id, .replicasLost, "\(text); if its data is permanently lost, \(restart) to recreate it empty")
         }
-        if situation.usesAdapter, !PlanningMutant.createsThroughAdapters.isActive {
+        if situation.usesAdapter {
             let text = "\(row.id) is declared, but the broker does not have it: create it with the broker's own tools"
             return Refusal(row.id, .notCreated, text)
         }
-        guard away.count > row.replicationFactor / 2, !PlanningMutant.createsAgain.isActive else { return nil }
+        guard away.count > row.replicationFactor / 2 else { return nil }
         let text = "\(row.id) may exist on \(away.text): start these members"
         return Refusal(row.id, .maybeCreated, "\(text); if they are permanently lost, \(restart)")
     }

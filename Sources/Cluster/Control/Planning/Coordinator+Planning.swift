@@ -69,7 +69,6 @@ extension Coordinator {
     ///
     /// This applies where a new leader costs an election. Other brokers get it with the change of the replicas.
     private func postponingLeaderBalance(_ planned: Plan, in table: ReplicaTable) -> Plan {
-        if PlanningMutant.balancesLeadersInRepairs.isActive { return planned }
         var plan: Plan = planned
         var isPostponed: Bool = false
         for (index, move) in planned.moves.enumerated() where move.class == .recover {
@@ -164,9 +163,7 @@ extension Coordinator {
             let placed = verdicts.areAllDropped ? rules.members(after: verdicts) : partition.upcomingVoters
             if verdicts.areAllDropped { input.basis.unfinished.append(row.id) }
             append(row, placed: placed, partition, to: &input)
-            let size: Int =
-                PlanningMutant.shrinksWithADroppedCopy.isActive ? placed.count : partition.upcomingVoters.count
-            return keep(size, replicasOf: partition, in: &input)
+            return keep(partition.upcomingVoters.count, replicasOf: partition, in: &input)
         }
         let factor = input.factor(of: row)
         let isResized = input.resizes.record(for: row) != nil
@@ -202,15 +199,14 @@ extension Coordinator {
 
     /// Rules that keep rebalancing away from a partition's replicas. A drain or a repair still moves them.
     private func pins(of partition: PartitionID, to members: [MemberID]) -> [PlacementRule] {
-        guard !PlanningMutant.rebalancingStopsWrites.isActive else { return [] }
-        return members.compactMap { situation.roster[$0].flatMap { situation.node(for: $0) } }
+        members.compactMap { situation.roster[$0].flatMap { situation.node(for: $0) } }
             .filter { $0.weight > 0 && $0.state != .draining && $0.state != .dead }
             .map { PlacementRule(partition, .pin($0.id)) }
     }
 
     /// Makes the partition that was added last keep the size to which an operator has grown it. Only a proposal lowers it.
     private func keep(_ size: Int, replicasOf partition: Diagnosis, in input: inout Input) {
-        guard partition.voting == .atOnce, !PlanningMutant.plansShrink.isActive else { return }
+        guard partition.voting == .atOnce else { return }
         let last = input.basis.partitions.count - 1
         let (factor, kept) = (input.basis.partitions[last].replicationFactor, min(size, input.nodeCount))
         guard kept > factor else { return }
@@ -245,9 +241,7 @@ extension Coordinator {
 
     /// The member that leads once a running move has ended; nil if the move does not decide that.
     private func nextLeader(of goal: Goal) -> MemberID? {
-        guard let leader = goal.change.leader, goal.ending == nil, !PlanningMutant.countsInterimLeaders.isActive else {
-            return nil
-        }
+        guard let leader = goal.change.leader, goal.ending == nil else { return nil }
         return situation.roster.standing(of: leader).canTake ? leader : nil
     }
 

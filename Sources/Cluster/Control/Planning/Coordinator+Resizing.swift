@@ -8,7 +8,7 @@ extension Coordinator {
     /// - Complexity: O(partitions) while any applies.
     mutating func endResizes(in table: ReplicaTable) {
         let (resizes, active) = (Resizes(situation.directives), target.active)
-        guard !resizes.records.isEmpty, !PlanningMutant.resizesForEver.isActive else { return }
+        guard !resizes.records.isEmpty else { return }
         var open = resizes.records.map { _ in false }
         for number in table.order {
             let row = table.rows[Int(number)]

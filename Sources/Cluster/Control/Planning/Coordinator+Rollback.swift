@@ -10,7 +10,7 @@ extension Coordinator {
         if target.goals.isEmpty { target.goals = inherited.goals(in: table, situation) }
         // First the moves that are under way, then the finished ones, the last one first. Those of a rollback that the
         // previous coordinator has begun are left out.
-        let begun = target.goals.filter { !$0.isRollback && !PlanningMutant.rollbackStopsOnly.isActive }
+        let begun = target.goals.filter { !$0.isRollback }
         var refused: [Refusal] = []
         var ways: [Goal] = []
         let undone = begun.filter(\.isActive) + begun.reversed().filter { $0.outcome == .done }
@@ -68,7 +68,6 @@ extension Coordinator {
     ///
     /// - Complexity: O(replicas + goals)
     mutating func dropCopies(in table: ReplicaTable) {
-        guard !PlanningMutant.rollbackLeavesLearners.isActive else { return }
         var places: [PartitionID: Int] = [:]
         for (index, goal) in target.goals.enumerated() { places[goal.partition] = index }
         for number in table.order {
@@ -113,7 +112,7 @@ extension PlacementTarget.Goal {
         let group = partition.group
         let surplus = min(partition.surplusVoters.count, max(0, group.voters.count - partition.replicationFactor))
         let leaving = group.voters.filter { !change.target.contains($0) }
-        let dropped = PlanningMutant.restoresHalfMoves.isActive ? [] : leaving.prefix(surplus)
+        let dropped = leaving.prefix(surplus)
         return GroupChange(
             target: group.voters.filter { !dropped.contains($0) },
             leader: group.leader.flatMap { dropped.contains($0) ? nil : $0 })

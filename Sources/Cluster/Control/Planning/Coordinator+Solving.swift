@@ -1,5 +1,4 @@
 import Placement
-import SWIM
 
 /// How the planner is asked.
 extension Coordinator {
@@ -16,7 +15,7 @@ extension Coordinator {
     /// - Complexity: O(replicas) while a node is replaced.
     var isReplacing: Bool {
         let replaced = Set(basis.nodes.lazy.filter { $0.successor != nil }.map(\.id))
-        guard !replaced.isEmpty, !PlanningMutant.evensOutAmidReplacement.isActive else { return false }
+        guard !replaced.isEmpty else { return false }
         if target.goals.contains(where: { $0.isActive && $0.move.remove.contains(where: replaced.contains) }) {
             return true
         }
@@ -62,10 +61,9 @@ extension Coordinator {
 
     private static func policy(of basis: PlanBasis, _ purposes: Set<Move.Class>) -> Policy {
         var policy = Policy(
-            rules: basis.constraints + basis.softRules, purposes: purposes,
-            balanceReserve: PlanningMutant.fillsSmallNodes.isActive ? 0 : balanceReserve)
+            rules: basis.constraints + basis.softRules, purposes: purposes, balanceReserve: balanceReserve)
         policy.unbalancedTopics = basis.unbalancedTopics
-        policy.lastResorts = PlanningMutant.hasNoLastResort.isActive ? [] : basis.avoided
+        policy.lastResorts = basis.avoided
         policy.expected = basis.expected.map(\.id)
         return policy
     }
@@ -95,7 +93,6 @@ extension Coordinator {
         let fast = try plan(.fast)
         // If fewer copies might be enough, the slower solver is worth its time.
         let isSmall = basis.nodes.count * basis.partitions.count <= largestExactPlan
-        return fast.replicaMoves > fast.lowerBound && isSmall && !PlanningMutant.plansFastOnly.isActive
-            ? try plan(.exact) : fast
+        return fast.replicaMoves > fast.lowerBound && isSmall ? try plan(.exact) : fast
     }
 }

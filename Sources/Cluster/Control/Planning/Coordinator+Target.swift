@@ -13,14 +13,11 @@ extension Coordinator {
             return
         }
         takeOver(in: table)
-        if PlanningMutant.dropsLongPlans.isActive { target.backlog = [] }
-        if !target.backlog.isEmpty, !isSuperseded || PlanningMutant.refillsSupersededPlans.isActive,
-            target.refill(limit: configuration.scale.largestPlan)
-        {
+        if !target.backlog.isEmpty, !isSuperseded, target.refill(limit: configuration.scale.largestPlan) {
             publishTarget()
         }
         // A single replica can be lost while no node changes. Its repair must not wait for the end of a long plan.
-        let hasLosses = situation.diagnoses.losses != reviews.losses && !PlanningMutant.repairsAfterThePlan.isActive
+        let hasLosses = situation.diagnoses.losses != reviews.losses
         guard target.isReached || target.open != basis.open || isSuperseded || hasLosses else { return }
         let obstacles = obstacles()
         holds += obstacles
@@ -39,16 +36,15 @@ extension Coordinator {
     ///
     /// - Complexity: O(members + declared topics) while the target is not reached
     var isSuperseded: Bool {
-        !target.isReached && !target.isRollback && !PlanningMutant.followsStalePlans.isActive
+        !target.isReached && !target.isRollback
             && (haveNodesChanged || situation.areRacksInDoubt != basis.areRacksInDoubt
-                || (situation.act, configuration.balancing) != (basis.permissions.act, basis.permissions.balancing)
-                    && !PlanningMutant.finishesForbiddenPlans.isActive)
+                || (situation.act, configuration.balancing) != (basis.permissions.act, basis.permissions.balancing))
     }
 
     /// A command keeps to the plan that it has shown, also once a node has become empty and no longer matters.
     private var haveNodesChanged: Bool {
         let present = nodes.compactMap(\.self)
-        guard scope != nil, !StandaloneMutant.plansAgainWhenEmptied.isActive else { return present != basis.nodes }
+        guard scope != nil else { return present != basis.nodes }
         return present
             != basis.nodes.filter { former in former.state == .up || present.contains { $0.id == former.id } }
     }
@@ -81,14 +77,10 @@ extension Coordinator {
 
     /// Continues what the previous coordinator has left unfinished, even if nothing new may be planned.
     private mutating func takeOver(in table: ReplicaTable) {
-        guard !hasPlanned, target.generation == 0, !inherited.moves.isEmpty, isInformed,
-            !PlanningMutant.inheritsNothing.isActive
-        else { return }
+        guard !hasPlanned, target.generation == 0, !inherited.moves.isEmpty, isInformed else { return }
         let goals = inherited.goals(in: table, situation)
         // Members show the previous coordinator's moves until this one publishes that they have ended.
-        var isOpen = inherited.moves.contains { !$0.state.isOver }
-        if PlanningMutant.leavesEndedMovesOpen.isActive { isOpen = goals.contains { !$0.isOver } }
-        guard isOpen else { return }
+        guard inherited.moves.contains(where: { !$0.state.isOver }) else { return }
         target.goals = goals
         publishTarget()
     }

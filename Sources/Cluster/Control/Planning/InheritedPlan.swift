@@ -39,8 +39,7 @@ struct InheritedPlan: Codable {
             let removed = planned.move.remove.compactMap { roster.id(named: $0) }
             var target = group.voters.filter { !removed.contains($0) } + added.filter { !group.voters.contains($0) }
             // A repair does not name a replica that has failed on a running broker.
-            if planned.move.class == .recover, added.count > removed.count, !CopyMutant.inheritsFailedReplicas.isActive
-            {
+            if planned.move.class == .recover, added.count > removed.count {
                 let old = target.filter { !added.contains($0) && $0 != group.leader }
                 let failed = (partition.reportedLeavers + old.filter { !partition.isInSync($0) } + old).filter(
                     old.contains)

@@ -55,7 +55,7 @@ package struct LoadTrigger: Codable {
 
     /// Remembers the moves with which a plan rebalances or spreads replicas, so that the next plans do not undo them.
     mutating func noteCopies(_ moves: [Move], at now: Instant) {
-        rounds.removeAll { now - $0.at >= Self.averagingTime || PlanningMutant.remembersOnePlan.isActive }
+        rounds.removeAll { now - $0.at >= Self.averagingTime }
         rounds.append(Round(moves: moves, at: now))
     }
 
@@ -67,14 +67,13 @@ package struct LoadTrigger: Codable {
 
     /// Whether the leaders were rebalanced so lately that only noise would call for others.
     package func isPausing(at now: Instant) -> Bool {
-        ledAt.map { now - $0 < Self.averagingTime && !PlanningMutant.leadsAgainAtOnce.isActive } ?? false
+        ledAt.map { now - $0 < Self.averagingTime } ?? false
     }
 
     /// What a balance calls for. A peak that one large partition forces calls for nothing.
     package static func need(of balance: LoadBalance) -> Need {
         func isUneven(_ kind: LoadBalance.Kind) -> Bool {
-            let limit = PlanningMutant.balancesAtItsAim.isActive ? 1_000 + Int(tolerance) : threshold
-            return balance[kind] > max(limit, balance.floor(of: kind) + Int(tolerance))
+            balance[kind] > max(threshold, balance.floor(of: kind) + Int(tolerance))
         }
         // Among many nodes an empty one hardly raises the others.
         if isUneven(.bytes) || isUneven(.traffic) || balance.leastBytes < 500 { return .copies }
@@ -83,7 +82,6 @@ package struct LoadTrigger: Codable {
 
     /// Notes what the load calls for now. Returns what is due; the time for that begins again.
     package mutating func note(_ need: Need, patience: Nanoseconds, at now: Instant) -> Need {
-        let patience = PlanningMutant.balancesAtOnce.isActive ? 0 : patience
         leadersSince = need >= .leaders ? leadersSince ?? now : nil
         copiesSince = need >= .copies ? copiesSince ?? now : nil
         var due = Need.none

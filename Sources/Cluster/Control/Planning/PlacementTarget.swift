@@ -38,7 +38,7 @@ struct PlacementTarget: Codable {
         displaced
             + goals.indices.filter { index in
                 guard let outcome = goals[index].outcome else { return false }
-                return outcome != .done || (goals[index].isOutdated && !PlanningMutant.waitsForTheWholePlan.isActive)
+                return outcome != .done || goals[index].isOutdated
             }.map { goals[$0].partition }
     }
 
@@ -92,7 +92,7 @@ struct PlacementTarget: Codable {
         adopt(waiting + backlog, limit: limit)
         adoptedCount = count - backlog.count
         let stillOpen = Set(open)
-        if !PlanningMutant.refillsOverFailures.isActive { displaced = formerlyOpen.filter { !stillOpen.contains($0) } }
+        displaced = formerlyOpen.filter { !stillOpen.contains($0) }
         return true
     }
 
@@ -207,7 +207,7 @@ extension PlacementTarget {
             guard ending != nil, let transfer else { return change }
             let group = partition.group
             // Learners go. But a voter that lost its data and was copying it again gets its vote back.
-            guard !partition.hasLearners, !PlanningMutant.cancelsOnPaper.isActive else {
+            guard !partition.hasLearners else {
                 let returning = group.learners.filter {
                     transfer.formerVoters.contains($0) && change.target.contains($0)
                 }

@@ -15,7 +15,7 @@ extension PlanBasis {
             traffic = min(traffic + count * (partition.load ?? 0), 1 << 62)
             replicas += count
         }
-        let count = PlanningMutant.weighsTrifles.isActive ? 0 : UInt64(nodes.count { $0.state == .up })
+        let count = UInt64(nodes.count { $0.state == .up })
         var weighed = partitions
         for index in weighed.indices {
             if bytes < count * LoadTrigger.triflingBytes { weighed[index].bytes = max(1, bytes / max(1, replicas)) }
@@ -24,7 +24,7 @@ extension PlanBasis {
         return (rooms.limiting(nodes, holding: weighed), weighed)
     }
 
-    var hasFullDisk: Bool { nodes.contains(where: isFull) && !PlanningMutant.leavesDisksFull.isActive }
+    var hasFullDisk: Bool { nodes.contains(where: isFull) }
 
     /// What the load calls for now, apart from full disks.
     var need: LoadTrigger.Need {
@@ -57,7 +57,7 @@ extension Coordinator {
     func canRelieve(_ basis: PlanBasis) -> Bool {
         guard basis.hasFullDisk else { return false }
         let moves = (try? plan(basis.relievingFullDisks))?.moves ?? []
-        return moves.contains { $0.cause == .capacity && isAdoptable($0) } || PlanningMutant.waitsForFullDisks.isActive
+        return moves.contains { $0.cause == .capacity && isAdoptable($0) }
     }
 
     /// How often the load is checked: twice a minute, and less often if that takes long.

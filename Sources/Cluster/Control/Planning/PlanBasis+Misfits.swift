@@ -1,5 +1,4 @@
 import Placement
-import SWIM
 
 /// The replicas that do not fit where the planner has put them, or would put them.
 extension PlanBasis {
@@ -22,7 +21,7 @@ extension PlanBasis {
 
     func rulesAgainstExceededLimits(in plan: Plan) -> [PlacementRule] {
         let hasDisks: Bool = nodes.contains { rooms.hasDisks($0.id) }
-        guard rooms.quotas != nil || hasDisks, !PlanningMutant.insistsOnCrowdedNodes.isActive else { return [] }
+        guard rooms.quotas != nil || hasDisks else { return [] }
         return rooms.misfits(among: plan.moves).compactMap { misfit in
             guard let node = misfit.node, misfit.limit != nil || rooms.hasDisks(node) else { return nil }
             return PlacementRule(misfit.move.partition, .exclude([.node(node)]))

@@ -1,5 +1,4 @@
 import Placement
-import SWIM
 
 /// What a plan was made from. Another plan is made only when something of this changes.
 struct PlanBasis: Equatable, Codable {
@@ -60,7 +59,7 @@ struct PlanBasis: Equatable, Codable {
         }
         let refused = refusedTargets.map { soft($0, .refused) }
         let dead = Set(nodes.lazy.filter { $0.state == .dead }.map(\.id))
-        guard !away.isEmpty, !dead.isEmpty, !PlanningMutant.recoveriesWait.isActive else { return refused }
+        guard !away.isEmpty, !dead.isEmpty else { return refused }
         let demand = PlacementRule.Demand.exclude(away.map { .node($0) })
         // A drain may wait for these nodes. Otherwise the plan would only fill them to make up for the repairs.
         guard nodes.contains(where: { $0.state == .draining }) else {

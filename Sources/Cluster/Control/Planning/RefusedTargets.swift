@@ -45,12 +45,11 @@ struct RefusedTargets: Codable {
         _ step: ReplicaStep, refusal: String?, _ configuration: ClusterConfiguration, patience: Nanoseconds = 0,
         at now: Instant
     ) -> Bool {
-        guard let (member, isLead) = step.target, !PlanningMutant.insistsOnRefused.isActive else { return false }
+        guard let (member, isLead) = step.target else { return false }
         let place = place(of: step.partition, member, isLead: isLead)
         if let place, items[place].isFirm { return false }
         // The agent asks again only at its next poll, and a replica's second choice may be in a worse rack.
-        let awaitsRetry = !isLead && !PlanningMutant.believesOneRefusal.isActive
-        let delay = configuration.stabilize.multipliedSaturating(by: awaitsRetry ? 2 : 1)
+        let delay = configuration.stabilize.multipliedSaturating(by: isLead ? 1 : 2)
         if let place, refusal != nil, items[place].generation == step.generation {
             items[place].isFirm = now >= items[place].since + delay + patience
             return items[place].isFirm
@@ -105,8 +104,7 @@ extension Situation {
     /// How much longer a refusal has to last before a new replica goes to its second choice of racks. A group refuses
     /// every target while too many of its members pause.
     func doubt(aboutRefusalOf step: ReplicaStep, _ partition: Diagnosis) -> Nanoseconds {
-        guard let (member, isLead) = step.target, !isLead, partition[member] == nil, roster.rack(of: member) != nil,
-            !PlanningMutant.blamesTargetsForPauses.isActive
+        guard let (member, isLead) = step.target, !isLead, partition[member] == nil, roster.rack(of: member) != nil
         else { return 0 }
         let usual = configuration.stabilize.multipliedSaturating(by: 2)
         return max(Self.unnoticedPause, Self.longestElection - min(Self.longestElection, usual))
@@ -116,13 +114,10 @@ extension Situation {
     /// Returns the partitions for which plans have heeded such a refusal.
     mutating func excuseTargets(in table: ReplicaTable) -> [PartitionID] {
         refusedTargets.partitions.filter { partition in
-            guard let diagnosis = diagnosis(of: partition, in: table), !PlanningMutant.blamesRefusedTargets.isActive
-            else {
-                return false
-            }
+            guard let diagnosis = diagnosis(of: partition, in: table) else { return false }
             let isLed = diagnosis.isLed && diagnosis.group.leader.map(hasJustDied) == false
             let isReached = diagnosis.standing.reached >= diagnosis.standing.neededToDecide
-            let hasQuorum = diagnosis.hasQuorum && (isReached || PlanningMutant.blamesTargetsOfSuspects.isActive)
+            let hasQuorum = diagnosis.hasQuorum && isReached
             return (!isLed || !hasQuorum) && refusedTargets.forget(partition)
         }
     }

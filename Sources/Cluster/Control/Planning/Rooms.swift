@@ -40,7 +40,7 @@ struct Rooms: Equatable, Codable {
 
     /// - Complexity: O(members + goals)
     init(in table: ReplicaTable, _ situation: Situation, _ target: PlacementTarget) {
-        if !PlanningMutant.plansBeyondLimits.isActive { quotas = situation.quotas?.named(by: situation.roster) }
+        quotas = situation.quotas?.named(by: situation.roster)
         var copying: [MemberID: [UInt64]] = [:]
         for index in target.goals.indices where target.goals[index].isActive {
             guard let partition = situation.diagnosis(of: target.goals[index].partition, in: table) else { continue }
@@ -52,7 +52,7 @@ struct Rooms: Equatable, Codable {
             guard let whole = entry.attributes?.facts.room else { return nil }
             let copies = copying[entry.id] ?? []
             let used = copies.reduce(situation.diagnoses[share: entry.id].bytes) { $0.addingSaturating($1) }
-            var disks = DiskMutant.addsUpDisks.isActive ? [] : entry.attributes?.facts.disks?.list ?? []
+            var disks = entry.attributes?.facts.disks?.list ?? []
             for bytes in copies { _ = disks.take(bytes) }
             return Room(name: entry.name, whole: whole, free: whole - min(whole, used), disks: disks)
         }
@@ -113,10 +113,9 @@ struct Rooms: Equatable, Codable {
     func easilyHold(_ moves: [Move], reserving part: UInt32) -> Bool {
         var rest = self
         guard moves.allSatisfy({ rest.take($0.bytes, on: $0.add) == nil }) else { return false }
-        return PlanningMutant.balancesToTheBrim.isActive
-            || moves.lazy.filter(\.isBalance).flatMap(\.add).compactMap(place(of:)).allSatisfy { place in
-                rest.rooms[place].free >= rooms[place].whole / 1_000 * UInt64(part)
-            }
+        return moves.lazy.filter(\.isBalance).flatMap(\.add).compactMap(place(of:)).allSatisfy { place in
+            rest.rooms[place].free >= rooms[place].whole / 1_000 * UInt64(part)
+        }
     }
 
     /// The planner's nodes with these rooms as capacities. No node is above its capacity, so nothing moves only because a

@@ -1,5 +1,4 @@
 import Placement
-import SWIM
 
 /// The tags that a node must have to hold a partition, as the coordinator's own broker shows them.
 struct TagRequirement: Codable {
@@ -8,7 +7,7 @@ struct TagRequirement: Codable {
 
     /// Nil if the group may be anywhere.
     init?(_ group: Look.Group) {
-        guard !group.requires.isEmpty, !PlanningMutant.ignoresTags.isActive else { return nil }
+        guard !group.requires.isEmpty else { return nil }
         (partition, tags) = (group.partition, group.requires)
     }
 }

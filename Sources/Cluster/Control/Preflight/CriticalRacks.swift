@@ -25,7 +25,7 @@ extension GroupStanding {
     /// Nil, too, if the group does not survive the loss of one node: then its racks are not the problem.
     func criticalRack(_ rackOf: (Node) -> [String]?) -> [String]? {
         let tolerated = voters.count - neededForWrites
-        guard tolerated > 0, !DiagnosisMutant.ignoresCriticalRacks.isActive else { return nil }
+        guard tolerated > 0 else { return nil }
         let racks = voters.compactMap { rackOf($0.node) }
         return racks.first { rack in racks.count { $0 == rack } > tolerated }
     }

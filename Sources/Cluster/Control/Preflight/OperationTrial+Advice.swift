@@ -1,5 +1,4 @@
 import Placement
-import SWIM
 
 /// What gets an operation past a broker that is down, or has a failed disk.
 extension OperationTrial {
@@ -58,7 +57,7 @@ extension OperationTrial {
         var unplanned = cluster
         unplanned.plan = nil
         let preflight = OperationTrial(operation: other, cluster: unplanned, advises: false).preflight
-        guard preflight.objectionToCommand == nil || StandaloneMutant.advisesUntried.isActive else { return nil }
+        guard preflight.objectionToCommand == nil else { return nil }
         return "'muster \(words.map(ShellWord.quoted).joined(separator: " "))'"
     }
 }

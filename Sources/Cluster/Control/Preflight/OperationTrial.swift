@@ -1,5 +1,4 @@
 import Placement
-import SWIM
 
 /// An operation and the present state. It may be judged on another thread, because that costs as much as a plan.
 package struct OperationTrial: Sendable {
@@ -56,9 +55,7 @@ package struct OperationTrial: Sendable {
             return findings + stop.findings(ofLeavingAfterDrain: drainsFirst)
         }
         for entry in entries where !operation.isRemoval {
-            if let count = entry.attributes?.troubles.unreported, count > 0,
-                !DiagnosisMutant.takesSilenceForHealth.isActive
-            {
+            if let count = entry.attributes?.troubles.unreported, count > 0 {
                 let text =
                     "\(entry.name) cannot be drained: Muster does not manage \(count) of its broker's partitions "
                     + "('muster status' there says why)"
@@ -160,9 +157,7 @@ package struct OperationTrial: Sendable {
         let damaged = cluster.members.first { entry in
             entry.hasFailedDisk && allPartitions.contains { $0[entry.id]?.missingSince != nil }
         }
-        if let entry = damaged, !StandaloneMutant.promisesWaitingMoves.isActive {
-            return ObjectionCode.cannotPlan.reason(failedDisk(of: entry.name))
-        }
+        if let entry = damaged { return ObjectionCode.cannotPlan.reason(failedDisk(of: entry.name)) }
         if let text = absence(among: allPartitions) { return ObjectionCode.nodeDown.reason(text) }
         let planner = cluster.coordinator
         guard planner.approvals.proposal == nil else { return nil }

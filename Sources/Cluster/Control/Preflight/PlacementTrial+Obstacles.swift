@@ -59,7 +59,7 @@ extension PlacementTrial {
 
     /// The moves whose first step would be to wait for a broker that runs.
     private func waitingMoves(among changes: [Change]) -> String? {
-        guard operation != .rebalance, !StandaloneMutant.promisesWaitingMoves.isActive else { return nil }
+        guard operation != .rebalance else { return nil }
         let situation = situation
         let waiting: [(partition: PartitionID, member: MemberID?)] = changes.compactMap { change in
             guard let partition = change.partition, partition.upcomingVoters.isEmpty, !isLost(partition) else {
@@ -157,9 +157,7 @@ extension PlacementTrial {
                 .init(.partial, "the disks of broker \(plan.broker) stay uneven without --force: \(hazard)"))
         }
         guard !plan.copies.isEmpty else { return findings }
-        if let hazard = plan.hazard, !DiskMutant.movesOnUnsafe.isActive {
-            findings.append(.init(.unsafeVersion, "\(subject) are not safe: \(hazard)"))
-        }
+        if let hazard = plan.hazard { findings.append(.init(.unsafeVersion, "\(subject) are not safe: \(hazard)")) }
         guard let cause = plan.unthrottled else { return findings }
         let risk: Preflight.Risk =
             situation.configuration.maximumBytesPerSecond > 0 ? .nowhereToGo(unless: nil) : .unthrottled

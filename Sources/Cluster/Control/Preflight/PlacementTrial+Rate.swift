@@ -1,5 +1,4 @@
 import Placement
-import SWIM
 
 /// The copies that cannot outrun the writes at the operator's rate limit.
 extension PlacementTrial {
@@ -8,7 +7,7 @@ extension PlacementTrial {
 
     func starvedCopies(among changes: [Change], _ open: [Diagnosis]) -> Preflight.Finding? {
         let limit = situation.configuration.maximumBytesPerSecond
-        guard limit > 0, !StandaloneMutant.acceptsAnyRate.isActive else { return nil }
+        guard limit > 0 else { return nil }
         let planned = changes.compactMap { fetch(of: $0.partition, by: $0.reassignment.add.count) }
         let related: [Diagnosis] = if case .listed = scope { request.allPartitions } else { open }
         let running: [Fetch] = related.compactMap { partition in

@@ -1,5 +1,4 @@
 import Placement
-import SWIM
 
 /// The partitions that an operation has to change, and cannot.
 extension PlacementTrial {
@@ -85,12 +84,9 @@ extension PlacementTrial {
                 || leavers.contains { roster[$0].map { $0.owesReport && !$0.isDown } == true }
             if cluster.agent != nil, mayPass { return false }
             if case .resized(let resize) = scope { return cluster.plan != nil && after.count != resize.replicas }
-            guard isRebuilt(partition) else {
-                return after.contains(where: leavers.contains) && !DiagnosisMutant.emptiesRegardless.isActive
-            }
+            guard isRebuilt(partition) else { return after.contains(where: leavers.contains) }
             let isShort = partition.voting == .none && after.count < partition.replicationFactor
-            return (isShort || after.contains(where: leavers.contains))
-                && !StandaloneMutant.promisesMissingMoves.isActive
+            return isShort || after.contains(where: leavers.contains)
         }
     }
 

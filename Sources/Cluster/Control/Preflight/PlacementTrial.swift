@@ -193,11 +193,7 @@ struct PlacementTrial {
         let polled = cluster.look.flatMap { look in
             look.place(of: row.id).map { look.groups[$0].copyStopsWrites == true }
         }
-        if copies, before.takesWrites, polled ?? row.copyStopsWrites(of: group),
-            !DiagnosisMutant.operationsStopWrites.isActive
-        {
-            harms.unavailable.append(row.id)
-        }
+        if copies, before.takesWrites, polled ?? row.copyStopsWrites(of: group) { harms.unavailable.append(row.id) }
         if copies, partition.isWeakenedByCopies, !partition.lacksReplica { harms.weakened.append(row.id) }
         // A saved plan may lift cordons first, and has its own check for the others.
         if partition.voting == .none, operation.plan == nil {
@@ -300,7 +296,7 @@ struct CordonedMembers {
     }
 
     var text: String? {
-        guard let name, !StandaloneMutant.keepsCordonedMembers.isActive else { return nil }
+        guard let name else { return nil }
         return
             "broker \(name) is cordoned, so Kafka refuses to reassign \(partitions.summary): lift the cordon with "
             + "'muster uncordon \(ShellWord.quoted(name))' and --bootstrap-server, which clears its cordoned.log.dirs"

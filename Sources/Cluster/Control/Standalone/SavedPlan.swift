@@ -21,7 +21,7 @@ package struct SavedPlan: Hashable, Sendable {
         /// because a drain changes it to move the leader first.
         func fits(_ group: Look.Group) -> Bool {
             let heading: [String] = group.becomes ?? group.members.map(\.name)
-            if heading.hasSameElements(as: replicas) || StandaloneMutant.overwritesOtherMoves.isActive { return true }
+            if heading.hasSameElements(as: replicas) { return true }
             guard let former else {
                 return Entry(partition: partition, replicas: replicas, former: group.formerList).fits(group)
             }

@@ -85,7 +85,6 @@ extension StandaloneRun {
         for group in unfinished {
             guard let entry = plan[group.partition], entry.fits(group) else { continue }
             if group.list.contains(where: { !group.formerList.contains($0) && !entry.replicas.contains($0) }) {
-                if StandaloneMutant.finishesCopiesToUndo.isActive { continue }
                 if let step = cancellation(in: group) { own.append(step) }
             } else if let goal = goal(for: entry, in: group) {
                 if !tried.contains(group.partition) { coordinator.target.goals.append(goal) }
@@ -129,7 +128,7 @@ extension StandaloneRun {
     /// The same turn with the planned order of the replicas. The coordinator only knows which of them leads.
     func ordering(_ turn: Turn) -> Turn {
         guard let entry = operation.plan?[turn.step.partition], let group = look.group(of: entry.partition),
-            let leader = entry.replicas.first, !StandaloneMutant.ignoresSavedOrder.isActive
+            let leader = entry.replicas.first
         else { return turn }
         var change: RequestedChange
         switch turn.outcome {

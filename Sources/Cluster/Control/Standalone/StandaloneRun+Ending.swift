@@ -56,7 +56,6 @@ extension StandaloneRun {
 
     /// What the last poll lacks of the operation's purpose, once all that can be done is done; nil if nothing.
     private var unmetPurpose: String? {
-        guard !StandaloneMutant.forgetsItsPurpose.isActive else { return nil }
         let (nodes, disks) = operation.purpose
         func remainder(_ place: String, _ left: [PartitionID]?, _ words: [String]) -> String? {
             guard let left else { return "\(place) is not reported, so it may not be empty" }
@@ -141,7 +140,7 @@ extension StandaloneRun {
     // MARK: - Giving up
 
     mutating func giveUpIfStuck(at now: Instant) {
-        guard now - progressAt >= patience, !StandaloneMutant.neverGivesUp.isActive else { return }
+        guard now - progressAt >= patience else { return }
         end(.failed(cause(advises: true)))
     }
 

@@ -39,9 +39,7 @@ extension StandaloneRun {
     ///
     /// A rebalance is refused while any repair is due, and a saved plan has only its own moves.
     mutating func limitScope() {
-        guard operation != .rebalance, !StandaloneMutant.plansForBystanders.isActive,
-            !StandaloneMutant.changesBystanders.isActive
-        else { return }
+        guard operation != .rebalance else { return }
         coordinator.scope = changed.union(look.groups.filter(lacksResult).map(\.partition))
     }
 
@@ -52,13 +50,12 @@ extension StandaloneRun {
 
     /// Whether a step of the coordinator goes to the broker. An agent would also tidy up after other tools.
     func isPermitted(_ step: ReplicaStep) -> Bool {
-        if phase != .running, StandaloneMutant.startsAfterInterrupt.isActive { return true }
         if phase != .running, case .addLearner(let id) = step.action, !step.expectedVoters.contains(id) {
             // The step of a running copy stays, because it carries the throttle.
             guard look.place(of: step.partition).flatMap({ look.groups[$0].becomes }) != nil else { return false }
         }
         if let plan = operation.plan, !isFaithful(step, to: plan) { return false }
-        return isInScope(step.partition) || StandaloneMutant.changesBystanders.isActive
+        return isInScope(step.partition)
     }
 
     /// The partitions whose moves have finished, and whose preferred leaders run but do not lead yet. A killed run leaves
@@ -67,11 +64,10 @@ extension StandaloneRun {
     /// - Complexity: O(partitions)
     var unelected: [Look.Group] {
         guard phase != .cancelling else { return [] }
-        let checksAll: Bool = isResumed && !StandaloneMutant.forgetsElections.isActive
         return look.groups.filter { group in
             guard group.leader != group.prefers else { return false }
             if phase == .running, elections.contains(group.partition) { return group.becomes == nil }
-            return isLedByOther(group) && (changed.contains(group.partition) || checksAll && mayElect(in: group))
+            return isLedByOther(group) && (changed.contains(group.partition) || isResumed && mayElect(in: group))
         }
     }
 

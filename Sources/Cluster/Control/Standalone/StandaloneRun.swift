@@ -186,7 +186,6 @@ package struct StandaloneRun {
                 limits.append(Limit(broker: leader, throttle: Throttle(bytesPerSecond: first, groups: [group])))
             }
         }
-        if StandaloneMutant.leavesLowThrottles.isActive { return limits }
         let share: UInt64 = total == 0 ? .max : max(1, total / UInt64(max(1, limits.count)))
         for index in limits.indices {
             let wanted: UInt64 = max(MoveTime.firstRate, limits[index].throttle.bytesPerSecond)
@@ -197,7 +196,7 @@ package struct StandaloneRun {
 
     /// The running copies for which the coordinator has no goal, because an earlier run or another tool began them.
     private func unthrottled(by limits: [Limit]) -> [Look.Group] {
-        guard look.heading.throttles == true, !StandaloneMutant.inheritsOldRates.isActive else { return [] }
+        guard look.heading.throttles == true else { return [] }
         let throttled: Set<PartitionID> = Set(limits.flatMap { $0.throttle.groups.map(\.partition) })
         let isLimited: Bool = coordinator.configuration.maximumBytesPerSecond > 0
         return unfinished.filter { group in
@@ -270,7 +269,6 @@ package struct StandaloneRun {
         guard operation.replacement == nil else { return }
         // The replicas of a broker that is to be emptied have no reason to wait for its return.
         for entry in operation.emptied.compactMap({ cluster[$0] }) where !entry.isPresent {
-            if StandaloneMutant.waitsForDrainedDead.isActive, entry.hasReported { continue }
             if !directives.isConfirmed(entry.id) { record(.loss(of: entry.id), at: now) }
         }
     }

@@ -1,12 +1,11 @@
 import Placement
-import SWIM
 
 /// Goals that are given up: their groups keep what they have.
 extension Coordinator {
     /// Leaves a partition's group, or every group, as it is: see ``Directive/cancel(partition:)``.
     mutating func cancel(_ partition: PartitionID?) {
         target.backlog.removeAll { partition == nil || $0.partition == partition }
-        for index in target.goals.indices where !StepMutant.neverCancels.isActive {
+        for index in target.goals.indices {
             guard partition == nil || target.goals[index].partition == partition else { continue }
             var goal = target.goals[index]
             giveUp(&goal)

@@ -147,13 +147,12 @@ extension Transfer {
         // Kafka ends a reassignment once the new replicas have joined the ISR, even if they drop out again at once.
         let isReassigned: Bool =
             partition.voting == .none && partition.upcomingVoters.isEmpty
-            && partition.voters.count <= goal.change.target.count && !StepMutant.pacesFinishedCopies.isActive
+            && partition.voters.count <= goal.change.target.count
         copied += goal.newMembers(of: partition).filter { id in
             // A replica that restarts without a leader does not know how much it lacks, and one that no agent reports on
             // is only presumed to be in sync.
             let isWatched: Bool = partition[id]?.presence == .present || row?.holder(id)?.report.isCaughtUp != false
-            let isKnown: Bool =
-                (partition.hasLearners || partition.isLed) && isWatched || StepMutant.trustsLeaderlessCopies.isActive
+            let isKnown: Bool = (partition.hasLearners || partition.isLed) && isWatched
             return (isReassigned || isKnown && partition.isInSync(id)) && !copied.contains(id)
         }
     }

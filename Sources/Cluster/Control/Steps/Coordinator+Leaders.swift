@@ -44,7 +44,7 @@ extension Coordinator {
     private func heir(of partition: Diagnosis, preferring wanted: MemberID?) -> MemberID? {
         let (voters, lastToLead) = (partition.group.voters, situation.lastToLead(of: partition))
         // Any other heir than the broker's preferred leader would take its place in the replica list.
-        let listed = StepMutant.reordersFollowers.isActive ? nil : partition.preferredLeader
+        let listed = partition.preferredLeader
         let preferred = ([wanted, listed, situation.displacedLeader(of: partition)].compactMap(\.self) + voters).first {
             id in
             voters.contains(id) && partition.isInSync(id) && !lastToLead.contains(id)

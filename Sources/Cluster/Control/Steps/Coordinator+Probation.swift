@@ -11,7 +11,7 @@ extension Coordinator {
     /// Keeps a node on probation until the replicas that have stalled on it are replaced, so that the repair looks
     /// elsewhere, and no rebalance follows it. Returns whether there was any news.
     mutating func noteStalledReplicas() -> Bool {
-        guard !isOnlyWatching, !StepMutant.returnsToStalledNodes.isActive else { return false }
+        guard !isOnlyWatching else { return false }
         var isNews: Bool = false
         for (id, partition) in stalledReplicas + unrepairedReplicas {
             guard let entry = situation.roster[id] else { continue }
@@ -35,8 +35,7 @@ extension Coordinator {
 
     /// The replicas of nodes on probation that repairs are replacing. The broker may have removed them already.
     private var unrepairedReplicas: [(member: MemberID, partition: PartitionID)] {
-        guard !StepMutant.forgivesStallsDuringRepairs.isActive else { return [] }
-        return situation.roster.entries.compactMap { entry in
+        situation.roster.entries.compactMap { entry in
             guard let failed = situation.probation(of: entry)?.failedCopy else { return nil }
             let isRepairing: Bool = target.goals.indices.contains { index in
                 target.goals[index].lane == .recovery && target.goals[index].isActive

@@ -22,9 +22,7 @@ extension Coordinator {
         let scale = configuration.scale
         var passedOver = 0
         for index in waiting where passedOver < scale.mostPassedOver || index >= patrol {
-            guard passedOver < 2 * scale.mostPassedOver else {
-                return patrol = StepMutant.checksOnlyFirstMoves.isActive ? 0 : index
-            }
+            guard passedOver < 2 * scale.mostPassedOver else { return patrol = index }
             guard let wait = startGoal(at: index, in: table, &usage) else { continue }
             passedOver += 1
             target.goals[index].wait = passedOver > scale.mostExplained ? .behind : wait
@@ -49,7 +47,7 @@ extension Coordinator {
         let othersWait = waiting.contains { index in
             target.goals[index].lane == .other && !(isRecovering && target.goals[index].move.isBalance)
         }
-        let quotas = StepMutant.startsBeyondLimits.isActive ? nil : situation.quotas?.named(by: situation.roster)
+        let quotas = situation.quotas?.named(by: situation.roster)
         var usage = Usage(
             budgets: MoveBudgets(
                 configuration, voting: situation.voting, othersWait: othersWait, isRecovering: isRecovering),
@@ -77,12 +75,10 @@ extension Coordinator {
         let bytes = partition?.bytes ?? 0
         // Its node may have filled since the plan. Then the next plan may find another one.
         var fits = usage.polledQuotas?.exceeded(by: goal.partition, bytes: bytes, on: goal.move.add)?.node == nil
-        if fits || StepMutant.waitsForFilledNodes.isActive {
+        if fits {
             if let wait = obstacle(to: goal, partition, in: table, usage) { return wait }
             let receivers = goal.receivers.filter { id in partition?.replicas.contains { $0.id == id } == false }
-            fits =
-                usage.rooms.take(bytes, on: receivers.map(situation.roster.name)) == nil
-                || StepMutant.startsWithoutRoom.isActive
+            fits = usage.rooms.take(bytes, on: receivers.map(situation.roster.name)) == nil
         }
         if fits {
             count(goal, partition, in: &usage)
@@ -121,9 +117,7 @@ extension Coordinator {
         let (budgets, isRecovering) = (usage.budgets, usage.isRecovering)
         if isRecovering, goal.move.isBalance { return .recoveryFirst }
         // The member that shares its rack may be the one that is about to be replaced.
-        if isRecovering, goal.move.cause == .crowding, !goal.change.target.allSatisfy(situation.roster.isPresent),
-            !StepMutant.spreadsBesideTheDead.isActive
-        {
+        if isRecovering, goal.move.cause == .crowding, !goal.change.target.allSatisfy(situation.roster.isPresent) {
             return .recoveryFirst
         }
         if usage.leaderless.contains(goal.partition) { return .leaderless }
@@ -150,7 +144,6 @@ extension Coordinator {
         // A goal that ends a needless copy takes over its bandwidth.
         let endsCopy =
             partition?.progress.contains { $0.state == .advancing && !goal.change.target.contains($0.member) } == true
-            && !CopyMutant.queuesBehindDroppedCopies.isActive
         if !endsCopy, let source = source(of: goal, partition), let wait = paceWait(of: goal, from: source) {
             return wait
         }
@@ -160,7 +153,6 @@ extension Coordinator {
 
     /// The leader from which a goal would copy, if that serves no follower.
     private func starvingLeader(of goal: Goal, _ partition: Diagnosis?) -> MemberID? {
-        if StepMutant.copiesFromStarvingLeaders.isActive { return nil }
         guard !goal.receivers.isEmpty, let leader = partition?.group.leader else { return nil }
         return situation.diagnoses.flows.starvingLeaders.contains(leader) ? leader : nil
     }

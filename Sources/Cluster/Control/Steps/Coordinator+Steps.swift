@@ -10,7 +10,7 @@ extension Coordinator {
         // A group without a leader does not wait for a plan.
         if isOnlyWatching {
             setLeaderSteps([])
-        } else if brakes.permitRepairs, !StepMutant.leavesLeaderless.isActive {
+        } else if brakes.permitRepairs {
             replaceLeaders(in: table, areMovesAhead: brakes.permitPlans && !target.isReached)
         }
         advanceGoals(in: table, brakes)
@@ -38,9 +38,7 @@ extension Coordinator {
             return
         }
         // The partition has turned up on other members. It exists, and the next plan begins with what it has.
-        if goal.change.isCreation, partition.group.voters.sorted() != goal.change.target.sorted(),
-            !StepMutant.movesWhatTurnsUp.isActive
-        {
+        if goal.change.isCreation, partition.group.voters.sorted() != goal.change.target.sorted() {
             return end(&goal, as: .cancelled)
         }
         var former = former
@@ -110,7 +108,7 @@ extension Coordinator {
         let change = goal.destination(of: partition)
         var rules = situation.rules(for: change, of: partition)
         (rules.receivers, rules.added, rules.isInherited) = (goal.receivers, transfer.added, transfer.startedAt == nil)
-        rules.isTakenBack = goal.isGoingBack && !PlanningMutant.cancelsOnPaper.isActive
+        rules.isTakenBack = goal.isGoingBack
         rules.copies = goal.newMembers(of: partition).filter { !transfer.copied.contains($0) }
         rules.dropped = droppedCopies(of: goal, transfer, partition)
         rules.balanced = goal.isGoingBack ? [] : transfer.balanced
@@ -121,7 +119,7 @@ extension Coordinator {
                 && !transfer.irreplaceable.contains(id)
                 && (id != transfer.added || transfer.copied.contains(id))
         }
-        if hasLoss, !PlanningMutant.repairsAfterThePlan.isActive { goal.isOutdated = true }
+        if hasLoss { goal.isOutdated = true }
         goal.wait = nil
         // A goal that waited for an operator would keep its share of the budgets from other partitions.
         if partition.losesData(keeping: change.target) {
@@ -143,7 +141,7 @@ extension Coordinator {
                 transfer.step = step(action, keeping: transfer.step, of: partition, to: rules.stage(of: action))
                 if case .addLearner(let learner) = action, partition[learner] == nil { transfer.added = learner }
                 transfer.state = state
-            } else if transfer.step?.action != action, !StepMutant.hidesPausedSteps.isActive {
+            } else if transfer.step?.action != action {
                 goal.wait = brakes.wait
             }
             guard let step = transfer.step else { return nil }
@@ -155,7 +153,7 @@ extension Coordinator {
             if let refusal { goal.wait = .refused(by: step.leader, refusal) }
             // NATS drops a member only for another one. Once the old one is gone, the next plan replaces the new one.
             if refusal != nil, let ending = goal.ending, partition.voters.count <= goal.change.target.count,
-                partition.voting == .atOnce, !StepMutant.abandonsEndedMoves.isActive
+                partition.voting == .atOnce
             {
                 return ending.outcome
             }
@@ -174,9 +172,7 @@ extension Coordinator {
             }
             // While the leader changes, the newest report may be an old one.
             let isSettled = situation.now - transfer.changedAt >= configuration.stabilize
-            if goal.isOutdated, isBehind, isSettled, !goal.isGoingBack, !rules.isCopying,
-                !PlanningMutant.waitsForTheLost.isActive
-            {
+            if goal.isOutdated, isBehind, isSettled, !goal.isGoingBack, !rules.isCopying {
                 if rules.leaving.isEmpty, rules.joining.isEmpty { return .done }
                 // The next plan would drop a member that is only restarting, in place of the one that is to leave.
                 if hasLoss || partition.voters.count <= change.target.count {
@@ -197,7 +193,6 @@ extension Coordinator {
     private func isBetweenReports(_ goal: Goal, _ transfer: Transfer) -> Bool {
         transfer.added != nil && situation.now - transfer.progressAt < configuration.reportPatience
             && goal.change.target.allSatisfy { !transfer.formerVoters.contains($0) && situation.roster.isPresent($0) }
-            && !StepMutant.failsQuickMoves.isActive
     }
 
     /// The group does not exist yet, or not any more.
@@ -271,8 +266,7 @@ extension Coordinator {
         }
         let begun = goal.receivers.filter { partition[$0] != nil && !partition.isInSync($0) }
         let hasSource = partition.group.leader.map(partition.isInSync) ?? false
-        for id in StepMutant.blamesBystanders.isActive ? goal.receivers : hasSource ? begun : []
-        where partition.progress(of: id)?.state != .throttled {
+        for id in hasSource ? begun : [] where partition.progress(of: id)?.state != .throttled {
             noteFailedCopy(by: id, of: goal.partition)
         }
         // A broker that makes the change by itself would go on with it for ever.

@@ -95,14 +95,12 @@ struct CopyRules {
     ///
     /// - Parameter voters: the members that it may replace; nil if the group lacks one.
     func verdict(on joiner: MemberID, replacing voters: [MemberID]?) -> Verdict {
-        let isComplete: Bool = complete.contains(joiner) && !CopyMutant.abandonsTheComplete.isActive
+        let isComplete: Bool = complete.contains(joiner)
         if !isComplete, let cause = fault(of: joiner) { return .drop(cause) }
         guard var voters else { return .keep(replacing: nil) }
         // The broker has removed a member that was to stay, so the plan is out of date.
         let isOutdated: Bool = target.contains { partition[$0] == nil && !receivers.contains($0) }
-        if partition[joiner] == nil, isOutdated, !isRollback, !CopyMutant.startsOutdatedMoves.isActive {
-            return .drop(.needless)
-        }
+        if partition[joiner] == nil, isOutdated, !isRollback { return .drop(.needless) }
         // Where members vote, the broker cannot be told to remove another one at the end of its move.
         if partition.voting == .atOnce, partition.upcomingVoters.contains(joiner) {
             voters.removeAll(where: partition.upcomingVoters.contains)
@@ -110,22 +108,18 @@ struct CopyRules {
         let leaving: [MemberID] = voters.filter { !target.contains($0) }
         var planned: [MemberID] = leaving.filter { need(of: $0) != nil }
         // The member for which the copy began may be the one that stays now.
-        if planned.count < leaving.count, !isComplete, !CopyMutant.takesOverInAnyRack.isActive {
-            planned.removeAll { !fits(joiner, replacing: $0) }
-        }
-        let purpose: Need? =
-            CopyMutant.judgesByTheWholeMove.isActive
-            ? planned.compactMap(need).max() : pairing.leaver(for: joiner, among: planned).flatMap(need)
+        if planned.count < leaving.count, !isComplete { planned.removeAll { !fits(joiner, replacing: $0) } }
+        let purpose: Need? = pairing.leaver(for: joiner, among: planned).flatMap(need)
         let urgent: [MemberID] = settled.filter { id in
             guard target.contains(id), !isRollback, let need = need(of: id) else { return false }
             // A copy that has lost its purpose is the node that an irreplaceable member was lacking.
             return purpose.map { need == .lost && $0 != .lost && !irreplaceable.contains(id) } ?? true
         }
         let fitting: [MemberID] = urgent.filter { fits(joiner, replacing: $0) }
-        let takers: [MemberID] = CopyMutant.neverTakesOver.isActive ? [] : fitting.filter(voters.contains)
+        let takers: [MemberID] = fitting.filter(voters.contains)
         let mayYield: Bool = purpose == .balanced || purpose == .drained && partition[joiner] == nil
         if mayYield, fitting.isEmpty, !isComplete, receivers.contains(joiner),
-            urgent.contains(where: { need(of: $0) == .lost }), !CopyMutant.copiesHoldUpRecovery.isActive
+            urgent.contains(where: { need(of: $0) == .lost })
         {
             return .drop(.inTheWay)
         }
@@ -133,9 +127,7 @@ struct CopyRules {
             return .keep(replacing: leaver)
         }
         // A broker without learners may be removing the old replica already.
-        guard isComplete && !partition.hasLearners || CopyMutant.finishesNeedlessCopies.isActive else {
-            return .drop(.needless)
-        }
+        guard isComplete && !partition.hasLearners else { return .drop(.needless) }
         return .keep(replacing: pairing.leaver(for: joiner, among: leaving))
     }
 
@@ -145,7 +137,7 @@ struct CopyRules {
         for case (let joiner, .keep(let leaver)) in verdicts { members = members.filter { $0 != leaver } + [joiner] }
         var pairing: Pairing = pairing
         while members.count > size {
-            if !CopyMutant.droppedCopiesCoverRacks.isActive { pairing.remaining = members }
+            pairing.remaining = members
             guard let surplus = pairing.leaver(for: nil, among: members.filter { !target.contains($0) }) else { break }
             members.removeAll { $0 == surplus }
         }
@@ -160,7 +152,7 @@ struct CopyRules {
         guard !target.contains(id) else { return nil }
         if balanced.contains(id) { return .balanced }
         // A member that was lost has to be in sync before its replacement is. It is ahead of a copy that has not begun.
-        let isAhead: Bool = copies.isEmpty && partition.isAdvancing(id) && !CopyMutant.replacesTheReturned.isActive
+        let isAhead: Bool = copies.isEmpty && partition.isAdvancing(id)
         // A leader that serves no follower would not serve its replacement either.
         let isStarved: Bool = partition.progress(of: id)?.state == .starved
         return partition.isInSync(id) || isAhead || isStarved ? nil : .lost
@@ -170,12 +162,12 @@ struct CopyRules {
     private func fault(of joiner: MemberID) -> Cause? {
         let node: NodeDiagnosis = node(joiner)
         if costsTheQuorum(joiner) { return .stopsWrites }
-        if node.isLostAsTarget, !CopyMutant.waitsForDeadTargets.isActive { return .receiverLost }
+        if node.isLostAsTarget { return .receiverLost }
         let isEvicted: Bool = roster[joiner]?.attributes?.facts.disks?.evicted.contains(partition.id) == true
-        if node.isFull || isEvicted, !CopyMutant.copiesToFullDisks.isActive { return .receiverFull }
-        if node.isEmptied, !isRollback, !CopyMutant.copiesToDrainedNodes.isActive { return .receiverEmptied }
+        if node.isFull || isEvicted { return .receiverFull }
+        if node.isEmptied, !isRollback { return .receiverEmptied }
         let hasStalled: Bool = partition.progress(of: joiner)?.hasFailed(for: stallAfter, at: now) == true
-        return hasStalled && !StepMutant.neverStalls.isActive ? .stalled : nil
+        return hasStalled ? .stalled : nil
     }
 
     /// Whether the group has stopped since a member went down, and would work again without a copy that the broker can cancel.

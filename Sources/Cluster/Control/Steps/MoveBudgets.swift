@@ -55,13 +55,13 @@ struct MoveBudgets {
 
     init(_ configuration: ClusterConfiguration, voting: ReplicaReport.Voting, othersWait: Bool, isRecovering: Bool) {
         self.configuration = configuration
-        copiesInBursts = voting == .atOnce && !StepMutant.queuesBursts.isActive
+        copiesInBursts = voting == .atOnce
         (self.othersWait, self.isRecovering) = (othersWait, isRecovering)
     }
 
     /// The first of a move's budgets that has no room for it; nil if all have.
     func exhausted(by scopes: [Scope], lane: MoveLane, isBrief: Bool) -> Exhaustion? {
-        let borrows = isBrief && !isRecovering && !StepMutant.idlesTheReserve.isActive
+        let borrows = isBrief && !isRecovering
         for scope in scopes {
             let usage = usages[scope] ?? Usage()
             let total = limit(of: scope)
@@ -87,7 +87,7 @@ struct MoveBudgets {
 
     /// Whether a node receives as many bytes as it should at once. A recovery waits only for recoveries.
     func isSaturated(_ receiver: MemberID, lane: MoveLane, isBrief: Bool) -> Bool {
-        guard let usage = usages[.into(receiver)], !StepMutant.floodsReceivers.isActive else { return false }
+        guard let usage = usages[.into(receiver)] else { return false }
         let (copies, bytes) =
             lane == .recovery ? (usage.recoveries, usage.recoveryBytes) : (usage.recoveries + usage.others, usage.bytes)
         return copiesInBursts

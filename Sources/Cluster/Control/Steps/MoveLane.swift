@@ -1,5 +1,3 @@
-import SWIM
-
 /// The two kinds of moves that share each budget. Neither can starve the other.
 enum MoveLane: Codable {
     /// Moves that replace missing replicas.
@@ -11,7 +9,7 @@ enum MoveLane: Codable {
     ///
     /// A budget of one cannot be shared: the first move takes it.
     static func kept(of limit: Int, share: Int) -> Int {
-        guard limit > 1, !StepMutant.keepsNothingForRecoveries.isActive else { return 0 }
+        guard limit > 1 else { return 0 }
         return min(max(1, limit / 100 * share + limit % 100 * share / 100), limit - 1)
     }
 }

@@ -62,8 +62,7 @@ struct Pairing {
     }
 
     private func closeness(of id: MemberID, to others: [MemberID]) -> Int {
-        guard !StepMutant.crowdsAmidChanges.isActive else { return 0 }
-        return others.filter { $0 != id }.map { rack(id).sharedDomains(with: rack($0)) }.max() ?? 0
+        others.filter { $0 != id }.map { rack(id).sharedDomains(with: rack($0)) }.max() ?? 0
     }
 }
 

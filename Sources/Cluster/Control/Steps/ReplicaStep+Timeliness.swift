@@ -8,7 +8,6 @@ extension ReplicaStep {
     /// or its leadership, because that may be what cures it.
     func slowMember(isInSync: (MemberID) -> Bool, isInDoubt: (MemberID) -> Bool) -> MemberID? {
         guard let voters = goal?.voters else { return nil }
-        if StepMutant.slownessBlocksAll.isActive { return (expectedVoters + voters).first(where: isInDoubt) }
         let isRepair =
             expectedVoters.count < voters.count || expectedVoters.contains { !voters.contains($0) && !isInSync($0) }
         guard !isRepair else { return nil }

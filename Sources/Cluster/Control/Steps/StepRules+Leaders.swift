@@ -13,7 +13,7 @@ extension StepRules {
     /// names another one. A broker that is reassigning the partition would refuse that.
     var relief: Next? {
         guard let leader = group.leader, lastToLead.contains(leader), partition.hasQuorum,
-            partition.upcomingVoters.isEmpty, !StepMutant.waitsForWantedLeaders.isActive
+            partition.upcomingVoters.isEmpty
         else { return nil }
         if partition.leaderChange == .withMove, !target.contains(leader), !joining.isEmpty { return nil }
         let heirs = group.voters.filter { target.contains($0) && partition.isInSync($0) && !lastToLead.contains($0) }

@@ -63,8 +63,7 @@ struct StepRules {
         }
         // A list with a new member would start its copy, and without a throttle.
         if case .transferLeader(let heir) = action, partition.voting == .none, partition.upcomingVoters.isEmpty,
-            !joining.isEmpty, partition.bytes > MoveTime.smallCopy, !partition.hasUnlistableVoter,
-            !CopyMutant.copiesWithTransfers.isActive
+            !joining.isEmpty, partition.bytes > MoveTime.smallCopy, !partition.hasUnlistableVoter
         {
             return GroupChange(target: group.voters, leader: heir)
         }
@@ -74,7 +73,7 @@ struct StepRules {
         // Kafka before 4.3 ends a reassignment only when all members of its list are in sync.
         let keepsLaggard = leaving.contains { $0 != leaver && !partition.isInSync($0) }
         let isBrief = partition.bytes <= MoveTime.smallCopy && partition.isInSync(leaver)
-        let needsAll = keepsLaggard || partition.hasUnlistableVoter || CopyMutant.listsAllCopies.isActive
+        let needsAll = keepsLaggard || partition.hasUnlistableVoter
         if partition.voting == .none, needsAll || isBrief { return change }
         // Otherwise the group might elect the member that is replaced next.
         let heir = leaver == group.leader ? heir(among: target) : nil
@@ -101,17 +100,15 @@ struct StepRules {
         let unwanted = partition.upcomingVoters.filter { !target.contains($0) }
         let cancelled = unwanted.filter(isDropped)
         // Kafka takes another list with the same new members, and their copies go on. Only a loss changes an operator's.
-        let mayRedirect: Bool =
-            added != nil || isInherited || !unwanted.contains(where: partition.isInSync)
-            || CopyMutant.redirectsOperators.isActive
+        let mayRedirect: Bool = added != nil || isInherited || !unwanted.contains(where: partition.isInSync)
         if partition.voting == .none, joining.isEmpty, !unwanted.isEmpty, !unwanted.contains(where: copies.contains),
             cancelled.isEmpty, mayRedirect,
             let copy = (copies + receivers).first(where: partition.upcomingVoters.contains)
         {
             return .step(.addLearner(copy), .catchingUp)
         }
-        if isCopying, !CopyMutant.restartsRunningCopies.isActive { return deadSource ?? .wait(.catchingUp) }
-        let lost = unwanted.filter { partition[$0]?.isNodeLost == true && !StepMutant.waitsInVain.isActive }
+        if isCopying { return deadSource ?? .wait(.catchingUp) }
+        let lost = unwanted.filter { partition[$0]?.isNodeLost == true }
         guard let member = (cancelled + lost).first(where: { $0 != group.leader }) else { return .wait(.catchingUp) }
         // To remove a member that the broker is adding cancels the reassignment, which deletes all its copies.
         if isTakenBack || partition.reportedLeavers.count <= cancelled.count {
@@ -124,7 +121,7 @@ struct StepRules {
 
     /// A dead member that the broker would remove after the copy goes now, so that the group survives the receiver's loss.
     private var deadSource: Next? {
-        guard partition.voting == .atOnce, !CopyMutant.keepsDeadSources.isActive else { return nil }
+        guard partition.voting == .atOnce else { return nil }
         let dead = partition.reportedLeavers.first { partition[$0]?.isNodeLost == true && !target.contains($0) }
         return dead.flatMap { $0 == group.leader ? nil : demotion(of: $0) }
     }
@@ -142,11 +139,8 @@ struct StepRules {
         if let dropped { return .step(.removeLearner(dropped), .removing) }
         guard let id = target.first(where: group.learners.contains), let replica = partition[id] else { return nil }
         if replica.condition == .inSync { return promotion(of: id) }
-        if partition.isAnswering(id), StepMutant.promotesTooEarly.isActive { return promotion(of: id) }
         // Its broker does not know of the learner and will never copy, so it has to be added again.
-        if replica.condition == .failed, id != added, !StepMutant.waitsForUnknowingLearners.isActive {
-            return .step(.removeLearner(id), .removing)
-        }
+        if replica.condition == .failed, id != added { return .step(.removeLearner(id), .removing) }
         return .wait(.catchingUp)
     }
 
@@ -164,13 +158,10 @@ struct StepRules {
     /// A voter that has lost its data is removed, and then added again. A broker without votes takes whole lists of
     /// replicas, so it cannot do that.
     private var rebuild: Next? {
-        guard !change.isCreation, partition.voting != .none, !StepMutant.waitsForCrashedReplicas.isActive else {
-            return nil
-        }
+        guard !change.isCreation, partition.voting != .none else { return nil }
         // A stalled replica is rebuilt in place only by a plan or on the way back, and only once.
         let failed = partition.voters.first { replica in
-            let isPlanned: Bool =
-                receivers.contains(replica.id) || isTakenBack || CopyMutant.rebuildsStalledInPlace.isActive
+            let isPlanned: Bool = receivers.contains(replica.id) || isTakenBack
             return replica.condition == .failed && target.contains(replica.id)
                 && (isPlanned && replica.id != added || partition.progress(of: replica.id) == nil)
         }
@@ -193,14 +184,14 @@ struct StepRules {
     private var earlyRemoval: Next? {
         let behind = leaving.filter { !partition.isInSync($0) }
         guard !partition.hasLearners, let late = behind.first(where: isDropped) ?? behind.first else { return nil }
-        let isNeeded = !canDecide(group.voters + joining.prefix(1)) && !StepMutant.keepsLaggards.isActive
+        let isNeeded = !canDecide(group.voters + joining.prefix(1))
         // Once its replacement votes, it would only raise the majority during a further copy.
         let isReplaced = partition.nonVoters != nil && partition.standing.inSync >= target.count
         let isDue = isNeeded || isReplaced || isTakenBack || isDropped(late)
         // For mere balance, no replica is replaced while it catches up.
         let isWorking = balanced.contains(late) && partition.isCatchingUp(late) && !isReplaced
         let wouldAdd = partition.nonVoters?.isEmpty == true && !joining.isEmpty
-        if isWorking, isDue || wouldAdd, !CopyMutant.rebalancesLaggards.isActive { return .wait(.catchingUp) }
+        if isWorking, isDue || wouldAdd { return .wait(.catchingUp) }
         guard isDue else { return nil }
         let next = late == group.leader ? .wait(.removing) : demotion(of: late)
         return isNeeded || next != .wait(.removing) ? next : nil
@@ -216,18 +207,17 @@ struct StepRules {
 
     private func mayStayBehind(_ replica: Diagnosis.Replica) -> Bool {
         let isNew = receivers.contains(replica.id) || replica.id == added
-        if change.isCreation || (isNew && !StepMutant.countsUnreachedAsCopied.isActive) { return false }
+        if change.isCreation || isNew { return false }
         guard leaving.isEmpty, joining.isEmpty else {
             // Without votes, a move that has begun needs only its leader.
-            if partition.voting == .none, added != nil, !CopyMutant.waitsBetweenSwaps.isActive { return true }
+            if partition.voting == .none, added != nil { return true }
             // A repair waits for no old member: there may be no node left that could replace that one, too.
             return !leaving.contains(where: partition.isAnswering) && canDecide(group.voters + joining.prefix(1))
-                && !PlanningMutant.repairsAllOrNothing.isActive
         }
         // Nothing is left to do.
-        if partition.isLed, finalLeader == nil, !StepMutant.finishedMovesWait.isActive { return true }
+        if partition.isLed, finalLeader == nil { return true }
         // Nor does a transfer of the leadership wait for a member that is gone.
-        return partition.isLed && !partition.isAnswering(replica.id) && !StepMutant.leadersWaitForTheGone.isActive
+        return partition.isLed && !partition.isAnswering(replica.id)
     }
 
     private var addition: Next? { nextToJoin.map { .step(.addLearner($0), .adding) } }

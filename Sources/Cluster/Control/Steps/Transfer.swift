@@ -63,8 +63,7 @@ struct Transfer: Codable {
 
     /// Whether the copy advances without getting anywhere. That is reported, but proves no fault of its receiver.
     var keepsRestarting: Bool {
-        if StepMutant.hidesRestartingCopies.isActive { return false }
-        return restarts > 3
+        restarts > 3
     }
 
     mutating func notice(copied bytes: UInt64) {

@@ -8,10 +8,7 @@ extension ClusterView {
         guard let roll, roll.stage == .done else { return roll?.stage }
         let faults = FaultCounts(self)
         guard !faults.isEmpty else { return .done }
-        guard !DiagnosisMutant.rollsOnlyInHealth.isActive else { return .recovering }
-        guard !faults.isWorse(than: roll.oldFaults) || DiagnosisMutant.rollsPastNewFaults.isActive else {
-            return .recovering
-        }
+        guard !faults.isWorse(than: roll.oldFaults) else { return .recovering }
         return isInSync(roll.roll.node) ? .done : .recovering
     }
 

@@ -22,7 +22,6 @@ package struct HostStatus: Hashable, Codable, Sendable {
 
     /// How far the shutdown has brought the node; nil if none is scheduled.
     var stopStage: StopStage? {
-        guard !DiagnosisMutant.ignoresScheduledShutdowns.isActive else { return nil }
-        return shutdown.map { $0 == .imminent ? .agreed : .scheduled }
+        shutdown.map { $0 == .imminent ? .agreed : .scheduled }
     }
 }

@@ -73,8 +73,7 @@ package struct StopAnswer: Hashable, Sendable {
     /// Whether groups are unavailable for writes, however long the node waits.
     package var causesOutage: Bool {
         let isInterrupted = !unprotected.isEmpty || !unprotectedWatched.isEmpty
-        return !stalled.isEmpty || !stalledWatched.isEmpty
-            || isInterrupted && !DiagnosisMutant.stopsOnlyReplicas.isActive
+        return !stalled.isEmpty || !stalledWatched.isEmpty || isInterrupted
     }
 
     /// Whether it leads a group that another member could lead.

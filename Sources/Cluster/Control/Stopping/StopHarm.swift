@@ -1,5 +1,3 @@
-import SWIM
-
 /// What the stop of one of its members does to a group.
 enum StopHarm: Equatable {
     /// Nothing, once another member leads.
@@ -40,26 +38,25 @@ extension GroupStanding {
         // A member without a vote may get one before it stops.
         guard hasVote(node) else { return isDown || inSync >= (votes + 1).majority ? .none : .endangers }
         // A group that is being repaired has fewer voters than it should have.
-        let size = max(DiagnosisMutant.overlooksAbsentVoters.isActive ? 0 : votes, replicationFactor)
+        let size = max(votes, replicationFactor)
         let stopping = 1 + others.count { $0 != node && self[$0] != nil && hasVote($0) }
         // Without votes, the replicas that a reassignment is adding make no further replica necessary.
-        let factor = DiagnosisMutant.countsJoinersForStops.isActive ? size : replicationFactor
-        let margin = voting == .none ? min(factor - (minInSync == nil ? 1 : stopping), factor.majority) : size.majority
+        let margin =
+            voting == .none
+            ? min(replicationFactor - (minInSync == nil ? 1 : stopping), replicationFactor.majority) : size.majority
         let (staying, atBest) = (without([node]).inSync, size - stopping)
         let needed = max(margin, minInSync ?? 0, 1)
         guard needed > atBest else {
-            guard staying < needed, !DiagnosisMutant.stopsWithoutMajority.isActive else { return .none }
+            guard staying < needed else { return .none }
             return isDown ? .isDone : .endangers
         }
         // No waiting makes this stop safe.
         let wasMeantToLast = isVital || (size > 1 && (minInSync ?? 0) >= size) || stopping > 1
         guard !isDown else { return wasMeantToLast && staying >= atBest ? .none : .isDone }
-        if isVolatile, stopping >= size.majority { return DiagnosisMutant.stopsMemories.isActive ? .isDone : .loses }
+        if isVolatile, stopping >= size.majority { return .loses }
         // It still keeps all its other replicas.
-        if wasMeantToLast {
-            return DiagnosisMutant.stopsTheLastQuorum.isActive ? .isDone : .stalls(isEndangered: staying < atBest)
-        }
+        if wasMeantToLast { return .stalls(isEndangered: staying < atBest) }
         // A group of two needs both.
-        return size == 1 ? .interrupts : DiagnosisMutant.stopsPairs.isActive ? .isDone : .stalls(isEndangered: false)
+        return size == 1 ? .interrupts : .stalls(isEndangered: false)
     }
 }

@@ -45,14 +45,14 @@ package struct StopHold: Sendable {
         switch outlook {
         case .mayStop:
             return false
-        case .hurts where !DiagnosisMutant.podsStopDespiteHarm.isActive:
+        case .hurts:
             // Leaders may be unable to move until the other replicas are in sync.
             (progressAt, deadline) = (now, now + Self.harmMemory)
         case .handsOver where now - progressAt < Self.handOverPatience:
             deadline = max(deadline, now + Self.patience)
-        case .hurts, .handsOver, .unknown:
+        case .handsOver, .unknown:
             break
         }
-        return now < (DiagnosisMutant.podsWaitForTheUnknown.isActive ? limit : min(deadline, limit))
+        return now < min(deadline, limit)
     }
 }

@@ -19,7 +19,7 @@ extension ClusterNode {
         case .attach(let memory, let changeTimeout):
             polledBroker = PolledBroker(
                 local: local, memory: memory, changeTimeout: changeTimeout, scale: configuration.scale)
-            trafficMeter = TrafficMeter(restored: StateMutant.forgetsTraffic.isActive ? [] : memory.traffic)
+            trafficMeter = TrafficMeter(restored: memory.traffic)
             if !isSilent {
                 describeItself(at: now) { [domain, polledBroker] in
                     ($0.domain, $0.facts.rack) = (domain, polledBroker?.rack)
@@ -74,18 +74,12 @@ extension ClusterNode {
         _ changes: LookChanges, beganAt: Instant, clock: UInt64, at now: Instant, _ output: inout AdapterOutput,
         into effects: inout ClusterEffects
     ) {
-        if polledBroker?.overduePollAt != beganAt || NodeMutant.trustsLateAnswers.isActive {
-            polledBroker?.overduePollAt = nil
-        }
+        if polledBroker?.overduePollAt != beganAt { polledBroker?.overduePollAt = nil }
         let shown = (polledBroker?.look?.rules.nodes, polledBroker?.unmoved?.text, polledBroker?.recovery ?? [])
         let volatileGroups = polledBroker?.volatileGroups
         let rules = changes.rules ?? polledBroker?.look?.rules ?? BrokerRules()
         // Until the first report the room lacks the node's replicas. Adding them is no rise that has to last.
-        if polledBroker?.hasReported == false, rules.room != nil || rules.disks != nil,
-            !NodeMutant.keepsFirstRoom.isActive
-        {
-            roomWatch = RoomWatch()
-        }
+        if polledBroker?.hasReported == false, rules.room != nil || rules.disks != nil { roomWatch = RoomWatch() }
         let isOwnCluster = !isOfOtherCluster(rules)
         let isNewRack = polledBroker?.infersNewRack(rules) == true
         do {
@@ -107,7 +101,7 @@ extension ClusterNode {
         noteLook(at: now, &output)
         // Sightings expire sooner than the next survey of a large broker is due.
         guard !changes.isNarrow, output.reports == nil, let seen = polledBroker?.seenBrokers else { return }
-        if !NodeMutant.seesOnlyInSurveys.isActive { observer.noteSightings(in: [seen], at: now) }
+        observer.noteSightings(in: [seen], at: now)
         publishAgentless(at: now)
     }
 
@@ -141,7 +135,7 @@ extension ClusterNode {
     /// Tells the other members that this node's reports may be out of date.
     private mutating func noteOverduePoll(beganAt: Instant, at now: Instant) {
         guard polledBroker?.hasLooked(since: beganAt) == false, !isSilent,
-            everybodyReads(version: ProtocolVersion.overdue), !NodeMutant.trustsOverduePolls.isActive
+            everybodyReads(version: ProtocolVersion.overdue)
         else { return }
         polledBroker?.overduePollAt = beganAt
         let complaint = BrokerComplaint(.overduePoll, text: "\((now - beganAt) / .seconds(1)) s")
@@ -268,7 +262,7 @@ extension ClusterNode {
             }
         }
         // Just after a restart, the member list may lack most nodes.
-        let knowsAll = membership.hasJoined && !membership.hasDoubts || AdapterMutant.countsNodesEarly.isActive
+        let knowsAll = membership.hasJoined && !membership.hasDoubts
         let nodeCount = knowsAll ? nodesForReplicas : .max
         return PolledBroker.Surroundings(
             members: members,

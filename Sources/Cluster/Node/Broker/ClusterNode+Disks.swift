@@ -56,7 +56,7 @@ extension ClusterNode {
     mutating func noteDisksAbsent(at now: Instant) {
         guard diskKeeper != nil else { return }
         diskKeeper?.mover.noteAbsence(at: now)
-        if !DiskMutant.deadBrokersKeepTheirTurn.isActive { describeItself(at: now) { $0.facts.disks?.work = .idle } }
+        describeItself(at: now) { $0.facts.disks?.work = .idle }
     }
 
     private var ownDiskOrders: [DirectiveEntry] {

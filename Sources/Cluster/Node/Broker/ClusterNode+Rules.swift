@@ -21,9 +21,7 @@ extension ClusterNode {
 
     /// The node's failure domains: those of its settings, or else its broker's rack.
     var domain: [String] {
-        guard configuration.attributes.domain.isEmpty, !NodeMutant.ignoresBrokersRacks.isActive else {
-            return configuration.attributes.domain
-        }
+        guard configuration.attributes.domain.isEmpty else { return configuration.attributes.domain }
         return polledBroker?.rack.map { [DomainName.fitting($0)] } ?? []
     }
 
@@ -35,7 +33,7 @@ extension ClusterNode {
         if let room = rules.room {
             roomWatch.note(room, held: diskKeeper?.heldBytes ?? replication.hostedBytes, at: now)
         }
-        let isOverridden = configuration.attributes.capacity != nil || NodeMutant.ignoresRoom.isActive
+        let isOverridden = configuration.attributes.capacity != nil
         return BrokerFacts(
             room: isOverridden ? nil : roomWatch.room, rack: polledBroker?.rack, cluster: rules.cluster?.digest,
             tags: rules.tags)
@@ -46,7 +44,7 @@ extension ClusterNode {
     ///
     /// - Complexity: O(members)
     func isOfOtherCluster(_ rules: BrokerRules) -> Bool {
-        guard let own = rules.cluster?.digest, !NodeMutant.takesAnyCluster.isActive else { return false }
+        guard let own = rules.cluster?.digest else { return false }
         var counts = [own: 1]
         var largestOther = 0
         for slot in 0..<membership.slotCount {

@@ -8,10 +8,7 @@ extension ClusterNode {
     ///
     /// - Complexity: O(1) if there are none, else O(partitions)
     func showStrangers(in view: inout ClusterView) {
-        guard !shownStrangers.isEmpty, let names = polledBroker?.names, !DiagnosisMutant.takesSilenceForHealth.isActive
-        else {
-            return
-        }
+        guard !shownStrangers.isEmpty, let names = polledBroker?.names else { return }
         var seen: Set<String> = []
         func id(_ name: String) -> MemberID {
             if let id = names[name] { return id }

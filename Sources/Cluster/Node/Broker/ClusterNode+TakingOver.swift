@@ -14,10 +14,7 @@ extension ClusterNode {
 
     /// The watched groups that the broker should lead again now.
     mutating func takeTakeOvers(at now: Instant) -> [WatchedGroup.ID] {
-        guard polledBroker?.failback != nil, mayActByItself(at: now), !NodeMutant.keepsWatchedLeadersAway.isActive
-        else {
-            return []
-        }
+        guard polledBroker?.failback != nil, mayActByItself(at: now) else { return [] }
         return polledBroker?.takeDueFailbacks(at: now) ?? []
     }
 

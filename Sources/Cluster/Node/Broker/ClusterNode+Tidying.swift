@@ -5,15 +5,13 @@ import SWIM
 extension ClusterNode {
     /// Whether this node may change its broker without a step. Its own setting counts, too, if it is no voter.
     private var mayTidy: Bool {
-        min(act, configuration.act) != .never || NodeMutant.tidiesWhileWatching.isActive
+        min(act, configuration.act) != .never
     }
 
     /// The groups whose leftovers on this node the broker should delete now.
     mutating func takeLeftovers(at now: Instant) -> [Look.Group] {
         // Before it knows a coordinator, the node may not have heard of a voter that forbids it.
-        guard mayTidy, highestTenure() != nil, catchingUpFor(at: now) == 0, !NodeMutant.keepsLeftovers.isActive else {
-            return []
-        }
+        guard mayTidy, highestTenure() != nil, catchingUpFor(at: now) == 0 else { return [] }
         return polledBroker?.takeLeftovers(at: now) ?? []
     }
 

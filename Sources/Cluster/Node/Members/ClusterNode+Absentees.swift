@@ -6,7 +6,7 @@ import SWIM
 /// switched off, and would overlook its maintenance and its rack.
 extension ClusterNode {
     /// The voters of the files have seen every member themselves.
-    private var handsOverAbsentees: Bool { election.list.isWritten && !NodeMutant.handsOverNoMembers.isActive }
+    private var handsOverAbsentees: Bool { election.list.isWritten }
 
     mutating func takeObservationPages(force: Bool = false, at now: Instant) -> [Publication] {
         let absentees = handsOverAbsentees ? observer.memory.absentees : []

@@ -8,7 +8,7 @@ extension ClusterNode {
     func abstains(at now: Instant) -> Bool {
         guard canSave else { return true }
         // The voters may have changed while this node was down. Two former voters would elect a second coordinator.
-        return hasJustStarted(at: now) && !hasHeardNonVoters && !NodeMutant.standsUninformed.isActive
+        return hasJustStarted(at: now) && !hasHeardNonVoters
     }
 
     func hasJustStarted(at now: Instant) -> Bool {
@@ -31,7 +31,6 @@ extension ClusterNode {
 
     /// Lets the other voters elect a coordinator that can save a voter list. All other work needs no disk.
     mutating func offerResignation(at now: Instant) {
-        guard !NodeMutant.coordinatesWithoutDisk.isActive else { return }
         let request = orders.directives.active(.voters)?.stamp
         guard listKeeper.disk != .resigned(request: request) else { return }
         let own = membership.localMember.name

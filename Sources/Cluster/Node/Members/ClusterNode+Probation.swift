@@ -15,8 +15,7 @@ extension ClusterNode {
             sample.contact = state.partitions.contacts.contact(of: member.id, by: standings)
             sample.standing.note(sample.contact)
             sample.leaderships = state.partitions.contacts.leaderships(of: member.id)
-            sample.hasStaleClaim =
-                state.partitions.contacts.hasStaleClaim(member.id) && !StateMutant.waitsForExpiredReports.isActive
+            sample.hasStaleClaim = state.partitions.contacts.hasStaleClaim(member.id)
             // A voter that is cut off sees everybody as dead.
             sample.isDead = member.state == .dead && observer.voterObservations.deadSince(member.id) != nil
             let attributes: NodeAttributes? = state.attributes(of: member.id)
@@ -36,7 +35,7 @@ extension ClusterNode {
 
     /// Adopts the failed copies that the coordinator reports, so that its successor knows of them.
     mutating func adoptFailedCopies(at now: Instant) {
-        guard observer.isVoter, !StateMutant.keepsFailedCopiesToItself.isActive else { return }
+        guard observer.isVoter else { return }
         for (hold, heardAt) in election.publishedHolds(in: replication.state, membership) {
             guard case .avoided(let name, let partition, let until) = hold, let member = presentMember(named: name)
             else { continue }
@@ -47,7 +46,7 @@ extension ClusterNode {
 
     /// Clears the records of the nodes that an operator has just uncordoned.
     mutating func clearRecords(at now: Instant) {
-        guard observer.isVoter, !StateMutant.ignoresUncordons.isActive else { return }
+        guard observer.isVoter else { return }
         let known: UInt64 = observer.records.clearingStamp
         for record in orders.directives.records where record.stamp > known {
             guard case .uncordon(let name) = record.directive else { continue }

@@ -20,12 +20,11 @@ extension ClusterNode {
     /// For how much longer this node may not know what others know, because it or another member has just returned.
     func comparingFor(at now: Instant) -> Nanoseconds {
         let last = [returnedAt, membership.wasAwayAt].compactMap(\.self).max()
-        guard let last, !NodeMutant.trustsTheReturned.isActive else { return 0 }
+        guard let last else { return 0 }
         let end = last + configuration.membership.probeInterval.multipliedSaturating(by: Self.comparingPeriods)
         guard end > now else { return 0 }
         // A node that was declared dead may have forgotten all partitions.
-        let isEmpty =
-            replication.state.partitions.order.isEmpty && (!lacksReports || NodeMutant.trustsEmptyTables.isActive)
+        let isEmpty = replication.state.partitions.order.isEmpty && !lacksReports
         return isEmpty ? 0 : end - now
     }
 }

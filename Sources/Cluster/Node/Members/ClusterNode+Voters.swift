@@ -39,7 +39,7 @@ extension ClusterNode {
 
     /// Whether a candidate's list is at least as late as this node's.
     func hasPresentVoters(_ id: MemberID) -> Bool {
-        guard election.list.isWritten, !NodeMutant.answersOldVoters.isActive else { return true }
+        guard election.list.isWritten else { return true }
         return replication.state.attributes(of: id)?.shared.statement.map { $0.list.stamp >= election.list.stamp }
             ?? false
     }
@@ -53,11 +53,11 @@ extension ClusterNode {
 
     /// Equal on voters that have saved the same orders, and know of the same partitions.
     private var keptDigest: UInt64 {
-        NodeMutant.countsEmptyVoters.isActive ? 0 : orders.directives.digest &+ UInt64(observer.memory.existedCount)
+        orders.directives.digest &+ UInt64(observer.memory.existedCount)
     }
 
     private mutating func adopt(_ list: VoterList, at now: Instant, into effects: inout ClusterEffects) {
-        if list.isJoint || list.voters != election.list.voters, !NodeMutant.alarmsAtNewVoters.isActive {
+        if list.isJoint || list.voters != election.list.voters {
             listKeeper.handsOverUntil = now + configuration.renewInterval.multipliedSaturating(by: 3)
         }
         let outcome = election.adopt(list, membership)
@@ -81,7 +81,7 @@ extension ClusterNode {
     /// Whether this node has started too recently to have found the voters. That has a time limit, because a sole
     /// survivor never catches up.
     private func isLookingForVoters(at now: Instant) -> Bool {
-        isCatchingUp && (hasJustStarted(at: now) || NodeMutant.waitsAloneForEver.isActive)
+        isCatchingUp && hasJustStarted(at: now)
     }
 
     func isMajorityPresent(_ names: [String], without excluded: String? = nil) -> Bool {
@@ -93,7 +93,7 @@ extension ClusterNode {
         var list = VoterList(names)
         (list.stamp, list.others) = (election.list.stamp, election.list.voters)
         let epoch = max(election.candidate.highestEpoch, list.stamp.epoch) + 1
-        adopt(NodeMutant.forcesNoLaterList.isActive ? list : list.written(in: epoch), at: now, into: &effects)
+        adopt(list.written(in: epoch), at: now, into: &effects)
     }
 
     // MARK: - The coordinator
@@ -172,7 +172,7 @@ extension ClusterNode {
 
     /// Whether Muster only observes now, and would act with these voters.
     func liftsActNever(_ names: [String]) -> Bool {
-        guard configuredAct == .never, !NodeMutant.acceptsBolderVoters.isActive else { return false }
+        guard configuredAct == .never else { return false }
         return !names.contains { name in
             membership.presentMember(named: name).flatMap(replication.state.attributes(of:))?.shared.act == .never
         }

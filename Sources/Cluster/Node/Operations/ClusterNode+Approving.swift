@@ -79,7 +79,7 @@ extension ClusterNode {
 
     /// Keeps a rack that no operator has changed from starting moves. Call it before that rack is published.
     mutating func requireApprovalForRack(at now: Instant, into effects: inout ClusterEffects) {
-        guard configuredAct == .always, !NodeMutant.movesForInferredRacks.isActive else { return }
+        guard configuredAct == .always else { return }
         if case .rivalry? = orders.directives.active(.rivalry)?.content { return }
         orders.take([.newRack], isInformed: true, at: now)
         keepDirectives(isOwn: true, at: now, into: &effects)

@@ -61,8 +61,7 @@ extension ClusterNode {
     /// Publishes the directives that have changed, or all of them if forced.
     mutating func publishDirectives(at now: Instant, force: Bool = false) {
         guard !isSilent else { return }
-        let needed =
-            NodeMutant.keepsTopics.isActive ? NodeAttributes.firstProtocolVersion : orders.directives.firstVersion
+        let needed = orders.directives.firstVersion
         let versions = [
             ProtocolVersion.acceptance, ProtocolVersion.disks, ProtocolVersion.reboot, ProtocolVersion.restart,
             ProtocolVersion.standing, ProtocolVersion.evidence,
@@ -85,7 +84,7 @@ extension ClusterNode {
     private func dormancy(at now: Instant) -> Dormancy? {
         let retention = configuration.membership.retention
         // New and rebuilt voters must save every record.
-        guard hasOldOrders(at: now), nextVoters == nil, !StateMutant.gossipsEndedOrders.isActive else { return nil }
+        guard hasOldOrders(at: now), nextVoters == nil else { return nil }
         if let since = orders.newVoterAt, now - since < retention { return nil }
         return Dormancy(members: membership.members, state: replication.state, retention: retention, at: now)
     }
@@ -107,7 +106,7 @@ extension ClusterNode {
         for row in table.rows {
             guard let group = evidence.group(of: row) else { continue }
             missing += (group.voters + group.learners).filter { id in
-                if evidence.standing(of: id).isBrokerGone, !NodeMutant.confirmsOnlyAgents.isActive { return true }
+                if evidence.standing(of: id).isBrokerGone { return true }
                 return membership.member(id).map { $0.state == .left } ?? true
             }
         }

@@ -116,7 +116,7 @@ extension ClusterNode {
         configuration.topics = topics
         // A partition is not created again while its data may come back. To give the data up, an operator removes the
         // members that had it. To create the partition again, empty, the operator then declares its topic again.
-        let removed = NodeMutant.remembersRemoved.isActive ? [] : ClusterNode.removedMembers(membership)
+        let removed = ClusterNode.removedMembers(membership)
         replication.declare(topics, without: removed)
         coordinator?.reconfigure(configuration, at: now)
     }

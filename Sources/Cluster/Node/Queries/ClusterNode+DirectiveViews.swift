@@ -58,17 +58,13 @@ extension ClusterNode {
 
     /// How many groups a node's broker has that Muster does not see or does not report.
     func unreportedGroups(of name: String) -> Int {
-        guard !DiagnosisMutant.takesSilenceForHealth.isActive else { return 0 }
-        return roster.id(named: name).flatMap { replication.state.attributes(of: $0) }?.troubles.unreported ?? 0
+        roster.id(named: name).flatMap { replication.state.attributes(of: $0) }?.troubles.unreported ?? 0
     }
 
     /// Whether a node's agent has not said yet what its broker holds, and no other agent can tell. Such a broker may have
     /// run for long without an agent.
     private func isUnheard(_ name: String) -> Bool {
-        guard polledBroker != nil, let id = roster.id(named: name), isPresent(id), !NodeMutant.drainsTheUnheard.isActive
-        else {
-            return false
-        }
+        guard polledBroker != nil, let id = roster.id(named: name), isPresent(id) else { return false }
         let state = replication.state
         return state.isBrokerAbsent(id) ? !knowsBroker(of: id) : !state.hasFullReport(of: id)
     }

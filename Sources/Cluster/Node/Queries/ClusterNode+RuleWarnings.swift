@@ -41,9 +41,7 @@ extension ClusterNode {
     func lingeringNodes(
         _ members: [MemberView], parts: [MemberID: PartitionPlaces.Part]
     ) -> [(warning: Reason, removal: RecoveryStep)] {
-        guard let polledBroker, polledBroker.isAnswering, let rules = polledBroker.look?.rules,
-            !NodeMutant.forgetsInSilence.isActive
-        else { return [] }
+        guard let polledBroker, polledBroker.isAnswering, let rules = polledBroker.look?.rules else { return [] }
         var views: [MemberID: MemberView] = [:]
         for view in members { views[view.member.id] = view }
         func isGone(_ id: MemberID) -> Bool {

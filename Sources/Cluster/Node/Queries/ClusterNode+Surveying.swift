@@ -13,8 +13,8 @@ extension ClusterNode {
         for slot in 0..<membership.slotCount {
             guard let member = membership.member(at: slot), !membership.isRemoved(at: slot) else { continue }
             // The coordinator no longer counts it either.
-            let isGone = member.state == .dead || (member.state == .left && !NodeMutant.countsConfirmedLeavers.isActive)
-            if isGone, orders.directives.isConfirmed(member.id), !NodeMutant.countsConfirmedLosses.isActive { continue }
+            let isGone = member.state == .dead || member.state == .left
+            if isGone, orders.directives.isConfirmed(member.id) { continue }
             if member.state != .left {
                 count += 1
             } else if replication.state.hasFullReport(of: member.id) {
@@ -23,9 +23,9 @@ extension ClusterNode {
         }
         // A stopped member counts while a group names it. That takes a scan, and matters only if nodes are short.
         let rows = replication.state.partitions.rows
-        guard !stopped.isEmpty, rows.indices.contains(where: { rows[$0].replicationFactor > count }),
-            !NodeMutant.countsReplacedLeavers.isActive
-        else { return count + stopped.count }
+        guard !stopped.isEmpty, rows.indices.contains(where: { rows[$0].replicationFactor > count }) else {
+            return count + stopped.count
+        }
         let evidence = nodeStandings
         let groups = rows.lazy.compactMap { evidence.group(of: $0) }
         return count + stopped.count { id in groups.contains { $0.voters.contains(id) || $0.learners.contains(id) } }

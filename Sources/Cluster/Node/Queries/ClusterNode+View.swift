@@ -87,7 +87,7 @@ extension ClusterNode {
 
     /// A plan may refuse groups that are whole again, deleted, or still being created. The next one waits until all has settled.
     private func dropOutdatedRefusals(in view: inout ClusterView) {
-        guard let refused = view.plan?.refused, !NodeMutant.showsOutdatedRefusals.isActive else { return }
+        guard let refused = view.plan?.refused else { return }
         let current = refused.filter { refusal in
             guard refusal.code == .groupWithoutMajority else { return true }
             guard let standing = view.partition(refusal.partition)?.standing else { return false }

@@ -36,7 +36,7 @@ extension ClusterNode {
     /// The broker does not answer. This counts between two turns, too, because the roll may be resumed.
     mutating func noteAbsenceForRoll(at now: Instant) {
         guard !isSilent, var record = ownRestart, record.evidence == .nothing else { return }
-        guard record.reliesOnAbsence || NodeMutant.takesHangsForRestarts.isActive else { return }
+        guard record.reliesOnAbsence else { return }
         record.evidence = .absence
         keep(record, at: now)
     }
@@ -44,16 +44,14 @@ extension ClusterNode {
     /// What shows a restart now.
     func evidence(since record: RestartRecord) -> RestartRecord.Evidence {
         guard !record.evidence.showsRestart, isBrokerAnswering else { return record.evidence }
-        if let former = record.hostBoot, !NodeMutant.takesRestartsForReboots.isActive {
-            return host.boot ?? former == former ? .nothing : .newBoot
-        }
+        if let former = record.hostBoot { return host.boot ?? former == former ? .nothing : .newBoot }
         if record.evidence == .absence { return .returned }
         if let former = record.run {
             guard let brokerRun else { return .nothing }
             guard brokerRun == former else { return .newRun }
             // The same command has restarted other brokers. So this one is still to go down, whatever its agent did.
             let restartsBrokers = earlierRestarts(of: record.token).contains { $0.evidence == .newRun }
-            if restartsBrokers, !NodeMutant.rollsPastAgents.isActive { return .nothing }
+            if restartsBrokers { return .nothing }
         }
         return record.bootEpoch == bootEpoch ? .nothing : .newAgent
     }
@@ -61,7 +59,7 @@ extension ClusterNode {
     /// Notes a broker that restarts after its agent has ended the turn. Later turns then wait for their brokers.
     mutating func improveEvidence(during roll: Roll, at now: Instant) {
         guard var record = ownRestart, record.token == roll.token, record.evidence == .newAgent,
-            let former = record.run, brokerRun ?? former != former, !NodeMutant.keepsFirstEvidence.isActive
+            let former = record.run, brokerRun ?? former != former
         else { return }
         record.evidence = .newRun
         keep(record, at: now)

@@ -13,7 +13,7 @@ extension ClusterNode {
 
     private func knownObjection(to roll: Roll, at now: Instant) -> Reason? {
         let present = orders.directives.presentRoll(at: now)
-        if let present, present.token != roll.token, !NodeMutant.rollsTogether.isActive {
+        if let present, present.token != roll.token {
             return ObjectionCode.rollUnderWay.reason(
                 "another roll is restarting \(present.node); if its command was killed, it ends within 30 s")
         }
@@ -73,9 +73,9 @@ extension ClusterNode {
 
     private func areLeadersOwed(to node: String, plan: PlanView?, at now: Instant) -> Bool {
         // A node in maintenance gets its leaders back only afterwards.
-        let isAway = orders.directives.window(of: node, at: now) != nil && !NodeMutant.rollsWaitForMaintenance.isActive
+        let isAway = orders.directives.window(of: node, at: now) != nil
         // A flapping one has to earn them first.
-        let isOwed = !isAway && (!isFlapping(node) || NodeMutant.rollsWaitForProbation.isActive)
+        let isOwed = !isAway && !isFlapping(node)
         if isOwed, orders.directives.failbacks.contains(where: { $0.failback?.node == node }) { return true }
         return plan?.moves.contains { !$0.state.isOver && $0.move.class == .leader && $0.move.leaderAfter == node }
             ?? false

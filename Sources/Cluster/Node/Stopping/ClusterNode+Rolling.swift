@@ -39,13 +39,12 @@ extension ClusterNode {
         var turn = rollTurn.flatMap { $0.token == roll.token ? $0 : nil } ?? RollTurn(token: roll.token, checkAt: now)
         turn.checkAt = now + RollTurn.interval
         let hasRestarted = verifyRestart(&turn, of: roll, at: now)
-        let isBelieved = NodeMutant.believesRestartCommands.isActive || NodeMutant.rollsBlindly.isActive
         if roll.isRestarted, host.stopStage != nil {
             // Whatever has restarted so far, the host is still to go down.
             requestStop(at: now)
             stopRequest?.stage = .agreed
             (turn.state, turn.restartedAt) = (.shutdownScheduled, nil)
-        } else if roll.isRestarted, hasRestarted || isBelieved {
+        } else if roll.isRestarted, hasRestarted {
             awaitReturn(&turn, at: now)
         } else {
             requestStop(at: now)
@@ -89,8 +88,7 @@ extension ClusterNode {
     private func allows(_ roll: Roll, _ answer: StopAnswer) -> Bool {
         guard !roll.needsReboot || host.boot != nil else { return false }
         guard answer.isClear, answer.missingFlags.isEmpty else { return false }
-        guard !answer.worsensFault || NodeMutant.rollsWeakGroups.isActive else { return false }
-        guard !NodeMutant.rollsTogether.isActive else { return true }
+        guard !answer.worsensFault else { return false }
         // Whatever the groups allow, a roll takes one node at a time. So no further agent may be missing.
         let missing = missing.count { id in membership.member(id).map { $0.state != .alive } ?? false }
         return answer.first == nil && earlierRestarts(of: roll.token).allSatisfy { missing <= $0.faults.missingMembers }
@@ -118,7 +116,7 @@ extension ClusterNode {
         let since = turn.restartedAt ?? now
         turn.restartedAt = since
         turn.state = .restarted
-        guard isBrokerWell(since: since, at: now) || NodeMutant.rollsBlindly.isActive else { return }
+        guard isBrokerWell(since: since, at: now) else { return }
         endStopRequest(at: now)
         turn.state = .back
     }

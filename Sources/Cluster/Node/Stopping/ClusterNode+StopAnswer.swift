@@ -48,12 +48,12 @@ extension ClusterNode {
         if let request {
             answer.isHandingOver = !answer.ledWatched.isEmpty && request.handOvers <= StopRequest.mostHandOvers
             // Two nodes that ask at the same moment must have time to hear of each other.
-            answer.isEarly = now - request.askedAt < configuration.stabilize && !NodeMutant.stopsAtOnce.isActive
+            answer.isEarly = now - request.askedAt < configuration.stabilize
             answer.isShutdown = isShutdown(since: request.askedAt, at: now)
         }
         if catchingUpFor(at: now) > 0 || comparingFor(at: now) > 0 { answer.isEarly = true }
         noteUnseen(stop, judged: judged, into: &answer)
-        guard let polledBroker, !NodeMutant.stopsByOldLooks.isActive else { return answer }
+        guard let polledBroker else { return answer }
         for name in polledBroker.isAnswering ? polledBroker.look?.heading.late ?? [] : [] {
             answer.noteSlow(polledBroker.names[name] ?? BrokerIdentity(stranger: name).member, besides: stop.node)
         }
@@ -87,7 +87,7 @@ extension ClusterNode {
                 guard let seen = look.place(of: row.id).map({ look.groups[$0] }) else {
                     // The group was deleted, or only other agents see it.
                     if look.heading.showsAll == true { continue }
-                    if !NodeMutant.judgesUnseenGroups.isActive { answer.unshown += 1 }
+                    answer.unshown += 1
                     continue
                 }
                 let fresh = look.standing(of: seen)
@@ -135,7 +135,7 @@ extension ClusterNode {
 
     /// A new agent learns which members are dead, but not what they had published.
     private func isDeadBrokerUnknown(at now: Instant) -> Bool {
-        guard polledBroker != nil, !NodeMutant.trustsUnknownBrokers.isActive else { return false }
+        guard polledBroker != nil else { return false }
         return (0..<membership.slotCount).contains { slot in
             guard let id = membership.member(at: slot)?.id, hasJustDied(id, at: now) else { return false }
             return replication.state.attributes(of: id) == nil && !knowsBroker(of: id)
@@ -145,13 +145,12 @@ extension ClusterNode {
     private func hasJustDied(_ id: MemberID, at now: Instant) -> Bool {
         guard let slot = membership.slot(of: id), membership.standing(of: id)?.state == .dead else { return false }
         return now - membership.stateSince(at: slot) < configuration.reportPatience / 2
-            && !NodeMutant.countsOnTheJustDead.isActive
     }
 
     // MARK: - What is not known
 
     private func noteUnseen(_ stop: Stop, judged: Set<PartitionID>, into answer: inout StopAnswer) {
-        guard !stop.isBrokerDown, !DiagnosisMutant.takesSilenceForHealth.isActive else { return answer.unshown = 0 }
+        guard !stop.isBrokerDown else { return answer.unshown = 0 }
         let attributes = replication.state.attributes(of: stop.node)
         let troubles = attributes?.troubles ?? NodeAttributes.Troubles()
         answer.unreported = max(
@@ -160,7 +159,7 @@ extension ClusterNode {
         answer.unseen = (troubles.complaints + (polledBroker?.complaints ?? [])).compactMap(\.unseen).first
         // Only the node's own look is sure to show all its watched groups.
         guard stop.node != local, let look = polledBroker?.look, look.heading.showsAll != true else { return }
-        if attributes?.facts.unmoved != nil, !NodeMutant.judgesUnseenGroups.isActive { answer.unshown += 1 }
+        if attributes?.facts.unmoved != nil { answer.unshown += 1 }
     }
 
     /// Whether no look of this node can tell how the groups of the stopping node are.
@@ -169,9 +168,7 @@ extension ClusterNode {
         guard knowsBroker(of: stop.node) else { return true }
         let isOwn = stop.node == local
         // A look at another cluster shows none of the node's groups.
-        if !isOwn, polledBroker.look?.heading.isOfOtherCluster == true, !NodeMutant.answersForOtherClusters.isActive {
-            return true
-        }
+        if !isOwn, polledBroker.look?.heading.isOfOtherCluster == true { return true }
         // A broker that does not answer is only known to be gone if another agent can ask its own.
         let isKnownDown = isOwn && stop.isBrokerDown && stop.evidence.isAnySpeaking
         return !polledBroker.isAnswering && !isKnownDown
@@ -185,8 +182,7 @@ extension ClusterNode {
 
     /// The members that stop before a node does; if that does not stop, all that are about to stop.
     private func members(stoppingBefore turn: StopTurn?, besides own: MemberID) -> [MemberID] {
-        guard !NodeMutant.stopsTogether.isActive else { return [] }
-        return (0..<membership.slotCount).compactMap { slot in
+        (0..<membership.slotCount).compactMap { slot in
             guard let member = membership.member(at: slot), member.id != own, member.state.isPresent,
                 let stage = replication.state.attributes(of: member.id)?.stopping
             else { return nil }
@@ -208,7 +204,7 @@ extension ClusterNode {
             case .alive, .suspect, .dead: return false
             }
         }
-        guard let lastLeave, !NodeMutant.outlastsClusters.isActive else { return false }
+        guard let lastLeave else { return false }
         return now - lastLeave >= StopRequest.shutdownPatience
     }
 
@@ -228,9 +224,7 @@ extension PolledBroker {
         stopOf node: MemberID, with others: [MemberID] = [], isBrokerGone: Bool = false, into answer: inout StopAnswer,
         isStaying: (MemberID) -> Bool
     ) {
-        guard isAnswering, let look, let name = names.name(of: node), !NodeMutant.ignoresWatchedGroups.isActive else {
-            return
-        }
+        guard isAnswering, let look, let name = names.name(of: node) else { return }
         let hasOtherNodes: Bool =
             names.known.count > 1 || look.namedNodes.contains { $0 != name }
         for group in look.watched where group.members.contains(where: { $0.name == name }) {
@@ -238,7 +232,7 @@ extension PolledBroker {
             let standing = look.standing(of: group).limited {
                 isStaying(names[$0] ?? BrokerIdentity(stranger: $0).member) ? .inSync : .unknown
             }
-            let leads = group.leader == name && group.handsOver && !NodeMutant.keepsWatchedLeads.isActive
+            let leads = group.leader == name && group.handsOver
             answer.judge(
                 standing, of: group.id, stopping: name, named: others.compactMap(names.name(of:)), isDown: isBrokerGone,
                 hasOtherNodes: hasOtherNodes,

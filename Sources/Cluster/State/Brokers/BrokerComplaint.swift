@@ -1,5 +1,3 @@
-import SWIM
-
 /// Something that a broker says is wrong with its node. Its agent tells the other members.
 package struct BrokerComplaint: Hashable, Codable, Sendable {
     /// What is wrong. The raw value is the rule that `muster status` names.
@@ -84,8 +82,7 @@ package struct BrokerComplaint: Hashable, Codable, Sendable {
 
     /// What the complaint keeps Muster from judging, as a noun phrase; nil if nothing.
     var unseen: String? {
-        guard !StateMutant.stopsBesideTheUnseen.isActive else { return nil }
-        return kind == .unseen ? text : kind == .otherCluster ? "the other cluster \(text)" : nil
+        kind == .unseen ? text : kind == .otherCluster ? "the other cluster \(text)" : nil
     }
 
     /// What is wrong with a node, and what to do. A command comes last, so that it can be pasted.
@@ -132,7 +129,7 @@ package struct BrokerComplaint: Hashable, Codable, Sendable {
 extension BrokerComplaint {
     /// One complaint about some subjects; nil if there are none.
     init?(_ kind: Kind, about subjects: [String], remedy: String? = nil) {
-        guard !subjects.isEmpty, !StateMutant.ignoresAlarms.isActive else { return nil }
+        guard !subjects.isEmpty else { return nil }
         self.init(kind, text: NameList(subjects).text, remedy: remedy)
     }
 
@@ -161,7 +158,6 @@ extension BrokerRules {
 
     /// The broker's command that clears one of the alarms.
     private var alarmRemedy: String? {
-        guard !StateMutant.hidesAlarmRemedies.isActive else { return nil }
-        return remedies?.first { alarms.contains($0.kind) }?.command
+        remedies?.first { alarms.contains($0.kind) }?.command
     }
 }

@@ -20,7 +20,7 @@ enum RackConflict {
     static func first(among nodes: [(name: String, attributes: NodeAttributes?)]) -> Reason? {
         var places: [Place] = []
         var (byRack, byPath): ([String: Place], [[String]: Place]) = ([:], [:])
-        for (name, attributes) in nodes where !StateMutant.balancesAcrossRacks.isActive {
+        for (name, attributes) in nodes {
             guard let domain = attributes?.domain, !domain.isEmpty, let rack = attributes?.facts.rack else { continue }
             let own = "\(name) is in \(domain.joined(separator: "/"))"
             guard let path = path(to: rack, in: domain) else {

@@ -18,7 +18,7 @@ struct UnmovedGroups: Codable {
     /// - Complexity: O(*n* log *n*) in the watched groups
     init(of look: Look, at now: Instant) {
         let own = look.watched.filter { $0.members.contains { $0.name == look.heading.node } }
-        text = StateMutant.leavesInSilence.isActive ? nil : Self.list(own, atMost: BrokerFacts.longestText)
+        text = Self.list(own, atMost: BrokerFacts.longestText)
         let only = look.onlyCopies(on: look.heading.node, afterDrain: true).filter { $0.id.kind != WatchedGroup.quorum }
         onlyCopies = Self.list(only, atMost: Self.longestName + 2 * Self.ending)
         madeAt = now

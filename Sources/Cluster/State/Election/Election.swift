@@ -148,8 +148,7 @@ struct Election: ~Copyable {
     mutating func updateOtherLists(_ membership: borrowing Membership, at now: Instant) {
         guard areOtherListsStale else { return }
         areOtherListsStale = false
-        let lists =
-            list.electorates.dropFirst() + (StateMutant.ignoresOtherVoters.isActive ? [] : otherLists(membership))
+        let lists = list.electorates.dropFirst() + otherLists(membership)
         guard !lists.elementsEqual(candidate.otherLists) else { return }
         candidate.requireMajorities(of: Array(lists), at: now)
         findElectorate(membership)
@@ -310,9 +309,7 @@ struct Election: ~Copyable {
         var outcome = Outcome()
         let groupEpoch = state.highestGroupEpoch
         notice(groupEpoch, &outcome)
-        if !hasMadeSteps, !StateMutant.sharesEpochs.isActive, candidate.giveUp(groupEpoch) {
-            outcome.endedTenure = groupEpoch
-        }
+        if !hasMadeSteps, candidate.giveUp(groupEpoch) { outcome.endedTenure = groupEpoch }
         for id in state.tenured {
             if let tenure = state.owner(id)?.tenure { candidate.noteAnnouncement(of: tenure.epoch, by: id) }
         }
@@ -342,9 +339,7 @@ struct Election: ~Copyable {
             guard let tenure = state.owner(id)?.tenure, tenure.isActive, !hasPlan || tenure.generation > 0,
                 tenure.epoch <= candidate.epochLimit, mayCoordinate(id, membership)
             else { continue }
-            if let current = best, (current.tenure.epoch >= tenure.epoch) != StateMutant.followsLowerEpoch.isActive {
-                continue
-            }
+            if let current = best, current.tenure.epoch >= tenure.epoch { continue }
             best = (id, tenure)
         }
         return best

@@ -25,7 +25,7 @@ struct EpochVoter: Codable {
     private(set) var renewedAt: Instant?
 
     init(restored: PersistedState) {
-        promise = StateMutant.forgetsPromises.isActive ? PersistedState() : restored
+        promise = restored
     }
 
     /// A voter's answer, and whether the promise has to be made durable first.
@@ -44,7 +44,7 @@ struct EpochVoter: Codable {
         epoch: UInt64, candidate: MemberID, highestEpoch: UInt64 = 0, isHolderPresent: Bool, patience: Nanoseconds,
         at now: Instant
     ) -> Decision {
-        if epoch == promise.promisedEpoch, candidate == promise.promisedTo || StateMutant.promisesTwice.isActive {
+        if epoch == promise.promisedEpoch, candidate == promise.promisedTo {
             renewedAt = now
             return Decision(isGranted: true, mustPersist: false)
         }

@@ -28,7 +28,7 @@ struct ListKeeper: Codable {
 
     /// The list with which a node starts. A node whose file names no voters never has any.
     func list(restoring saved: VoterList?) -> VoterList {
-        guard let saved, !filed.isEmpty, !StateMutant.forgetsVoters.isActive else { return VoterList(filed) }
+        guard let saved, !filed.isEmpty else { return VoterList(filed) }
         return saved
     }
 

@@ -43,8 +43,8 @@ struct VoterList: Hashable, Codable {
     /// - Parameter wanted: not read if this list is joint, because that change ends first.
     func step(towards wanted: [String]) -> VoterList {
         var next = self
-        if isJoint || StateMutant.skipsTheJointList.isActive {
-            (next.voters, next.others, next.isJoint) = (isJoint ? others : wanted, voters, false)
+        if isJoint {
+            (next.voters, next.others, next.isJoint) = (others, voters, false)
         } else {
             (next.others, next.isJoint) = (wanted, true)
         }

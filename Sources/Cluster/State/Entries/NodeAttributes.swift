@@ -1,5 +1,3 @@
-import SWIM
-
 /// What a node publishes about itself beyond its membership record. Only the node changes it; all nodes have a copy.
 public struct NodeAttributes: Hashable, Codable, Sendable {
     /// The failure domains it is in, outermost first, for example `["eu-a", "r1"]`.
@@ -41,7 +39,7 @@ public struct NodeAttributes: Hashable, Codable, Sendable {
     }
 
     /// Whether a report of its replicas is worth waiting for.
-    package var willReport: Bool { !isBrokerless || StateMutant.waitsForNoBroker.isActive }
+    package var willReport: Bool { !isBrokerless }
 
     /// What its broker says about the node. Ignored in comparisons.
     package var facts: BrokerFacts {

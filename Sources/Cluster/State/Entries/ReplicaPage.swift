@@ -219,7 +219,7 @@ extension ReplicaReport: PageElement {
         let isGrowth =
             isCaughtUp && wantedReplicas == earlier.wantedReplicas && (traffic == nil) == (earlier.traffic == nil)
             && (bytes == 0) == (earlier.bytes == 0) && disk == earlier.disk
-        return isGrowth && !StateMutant.tellsEveryGrowth.isActive ? .growth : .progress
+        return isGrowth ? .growth : .progress
     }
 
     fileprivate var hasMore: Bool { moreFlags != 0 || hasPreamble }

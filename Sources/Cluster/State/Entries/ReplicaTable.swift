@@ -80,7 +80,7 @@ struct ReplicaTable: Codable {
     ///   - followsBrokers: see ``BrokerTopics/ownsReplicas``.
     init(topics: [TopicDeclaration], managing patterns: [String] = [], followsBrokers: Bool = false) {
         self.patterns = patterns
-        if followsBrokers, !StateMutant.obeysDeclaredReplicas.isActive { brokersTopics = [] }
+        if followsBrokers { brokersTopics = [] }
         declare(topics)
     }
 
@@ -293,7 +293,7 @@ struct ReplicaTable: Codable {
             other.owner != owner && other.report.group.index > report.group.index
                 && other.report.wantedReplicas != nil
         }
-        guard former == 0 || !isOutranked || StateMutant.takesAnyFactor.isActive else { return false }
+        guard former == 0 || !isOutranked else { return false }
         let wanted = report.wantedReplicas ?? (former > 0 ? former : report.group.voters.count)
         rows[row].replicationFactor = min(max(1, wanted), ReplicaPage.largestGroup)
         return rows[row].replicationFactor != former

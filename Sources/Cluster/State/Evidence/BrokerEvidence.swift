@@ -16,14 +16,8 @@ extension BrokerEvidence {
     /// one of its voters has reported all that it holds without it.
     func group(of row: ReplicaTable.Row) -> GroupConfiguration? {
         guard let group = row.newestGroup(isPresent: { standing(of: $0).isPresent }) else { return nil }
-        guard !row.isDeclared, !row.holders.indices.contains(where: { isHeard($0, in: row) }),
-            !StateMutant.remembersDeleted.isActive
-        else {
-            return group
-        }
-        let isDenied = group.voters.contains { id in
-            StateMutant.deletesTheSilent.isActive ? standing(of: id).isPresent : standing(of: id).knowsItsGroups
-        }
+        guard !row.isDeclared, !row.holders.indices.contains(where: { isHeard($0, in: row) }) else { return group }
+        let isDenied = group.voters.contains { standing(of: $0).knowsItsGroups }
         return isDenied ? nil : group
     }
 
@@ -47,9 +41,7 @@ extension BrokerEvidence {
     ///
     /// Agents look at different times. So for a moment others report a whole group that its leader's agent does not.
     func phase(of group: GroupConfiguration, _ row: ReplicaTable.Row) -> GroupPhase {
-        guard row.voting != .promoted, let leader = group.leader, !StateMutant.alarmsAtChurn.isActive else {
-            return .established
-        }
+        guard row.voting != .promoted, let leader = group.leader else { return .established }
         if let own = row.place(of: leader) {
             guard let named = row.holders[own].report.group.leader, named != leader,
                 group.voters.allSatisfy({ standing(of: $0).knowsItsGroups })
@@ -61,10 +53,8 @@ extension BrokerEvidence {
             guard isHeard(place, in: row) else { return false }
             if report.peers?.isEmpty == false { return true }
             // The leader changes at the end of a move, and the new member's last report may be from its copy.
-            let isMoving =
-                report.group.voters.count > report.wantedReplicas ?? .max && !StateMutant.alarmsAtEndedMoves.isActive
-            let isOutdated =
-                (isMoving || report.group.voters != group.voters) && !StateMutant.alarmsAtFreshLeaders.isActive
+            let isMoving = report.group.voters.count > report.wantedReplicas ?? .max
+            let isOutdated = isMoving || report.group.voters != group.voters
             return !report.isCaughtUp && !isOutdated
         }
         return hasBadNews ? .established : .comingOrGoing
@@ -109,7 +99,6 @@ extension BrokerEvidence {
     private func isOnlySlow(
         _ id: MemberID, verdict: ReplicaCondition?, in group: GroupConfiguration, _ row: ReplicaTable.Row
     ) -> Bool {
-        if StateMutant.takesSlowForMissing.isActive { return false }
         guard verdict == nil, row.holders.indices.contains(where: { isHeard($0, in: row) }) else { return true }
         return group.leader == id
             && row.holders.indices.contains { isHeard($0, in: row) && row.holders[$0].report.group.leader == id }
@@ -122,7 +111,6 @@ extension BrokerEvidence {
     func leaderVerdict(on id: MemberID, in group: GroupConfiguration, _ row: ReplicaTable.Row)
         -> ReplicaCondition?
     {
-        guard !StateMutant.ignoresLeaders.isActive else { return nil }
         var own: ReplicaCondition??
         var relayed: ReplicaCondition?
         for place in row.holders.indices {
@@ -143,7 +131,7 @@ extension BrokerEvidence {
 
     /// The report of an earlier run is kept until there is a new one. But the broker may not be up yet.
     private func isCurrent(_ version: UInt64, _ node: NodeStanding) -> Bool {
-        version >= node.firstVersion || StateMutant.believesFormerReports.isActive
+        version >= node.firstVersion
     }
 }
 

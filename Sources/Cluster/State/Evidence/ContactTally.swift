@@ -50,7 +50,6 @@ struct ContactTally: Codable {
         let told = (counts[id] ?? []).filter { evidence.standing(of: $0.reporter).isSpeaking }
         let node = evidence.standing(of: id)
         return told.contains { $0.stopped > 0 } && told.allSatisfy { $0.unreached == 0 } && node.knowsItsGroups
-            && !StateMutant.blamesBrokersForReplicas.isActive
     }
 
     /// Adds a partition's reports to the counts, or subtracts them. Reports of a deposed leader do not count.
@@ -106,7 +105,7 @@ struct ContactTally: Codable {
 extension ReplicaTable.Row {
     /// Whether data reaches a replica. A copy that fills its link can keep the leader from hearing it.
     func isReceiving(at place: Int) -> Bool {
-        holders[place].report.position?.isRising == true && !StateMutant.takesFullLinksForCuts.isActive
+        holders[place].report.position?.isRising == true
     }
 
     /// Whether a broker leaves its replica out, or hears from the leader that it is out of sync. An isolated broker would

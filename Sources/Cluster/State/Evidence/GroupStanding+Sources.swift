@@ -81,8 +81,8 @@ extension Look.Group {
                 node: member.name, condition: failed.contains(member.name) ? .failed : member.condition(isTold: isTold))
         }
         return GroupStanding(
-            voters: voters, leader: leader, replicationFactor: wants, voting: voting,
-            minInSync: StateMutant.ignoresMinimums.isActive ? nil : needs, nonVoters: nonVoters)
+            voters: voters, leader: leader, replicationFactor: wants, voting: voting, minInSync: needs,
+            nonVoters: nonVoters)
     }
 }
 

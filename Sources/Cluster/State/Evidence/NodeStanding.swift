@@ -61,7 +61,7 @@ struct NodeStanding: Hashable, Codable {
         assert(state != .cutOff && state != .unasked, "the contact is noted once")
         switch (state, contact) {
         case (.serving, .unreached): state = .cutOff
-        case (.down, .reached) where !StateMutant.takesAdaptersForBrokers.isActive: state = .unasked
+        case (.down, .reached): state = .unasked
         default: break
         }
     }
@@ -74,8 +74,7 @@ struct NodeStanding: Hashable, Codable {
 
     /// Whether its reports still count, although they may be out of date. No move or stop may rest on them.
     var isInDoubt: Bool {
-        if StateMutant.actsOnLateAnswers.isActive { return false }
-        return isSlow && isSpeaking
+        isSlow && isSpeaking
     }
 
     /// Whether a group that its agent does not report is not on its broker.
@@ -86,9 +85,7 @@ struct NodeStanding: Hashable, Codable {
 
     /// Whether its broker can take a replica or a lead.
     var canTake: Bool {
-        guard !StateMutant.takesAgentsForBrokers.isActive else { return isPresent }
-        guard state == .serving, !isAlarmed else { return false }
-        return !isDeaf || StateMutant.fillsTheDeaf.isActive
+        state == .serving && !isAlarmed && !isDeaf
     }
 
     /// The best that any of its replicas can be, whatever a report or a look says.

@@ -17,7 +17,7 @@ struct Dormancy {
     init(members: [Member], state: ReplicatedState, retention: Nanoseconds, at now: Instant) {
         (self.retention, self.now) = (retention, now)
         (names, ids) = (Set(members.map(\.name)), Set(members.map(\.id)))
-        for owner in state.owners where owner.id != state.local && !StateMutant.ignoresStaleOrders.isActive {
+        for owner in state.owners where owner.id != state.local {
             for entry in owner.pages(.directivePages) {
                 guard case .directivePages(let records) = entry.payload else { continue }
                 for record in records where record.isActive { claimed.insert(record.subject) }

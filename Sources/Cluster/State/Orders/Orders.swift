@@ -115,9 +115,7 @@ struct Orders: ~Copyable {
     /// A node that was cut off may hold an earlier request with an equal or higher stamp. So the request skips more
     /// stamps than that node can have used, and only a node that has heard of it can override it.
     mutating func commitVoters(at now: Instant) -> Bool {
-        guard var record = directives.active(.voters), !StateMutant.obeysStaleVoterChanges.isActive else {
-            return false
-        }
+        guard var record = directives.active(.voters) else { return false }
         guard !record.stamp.isMultiple(of: Self.commitStride) else { return false }
         record.stamp = (directives.highestStamp / Self.commitStride + 2) * Self.commitStride
         record.elapsed = record.age(at: now)

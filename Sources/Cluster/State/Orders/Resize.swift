@@ -26,8 +26,8 @@ package struct Resize: Hashable, Codable, Sendable {
 
     /// Whether it may change a partition. Others may have created or grown that since the order was checked.
     func mayChange(_ topic: String, factor: Int, minInSync: Int?) -> Bool {
-        guard factor > replicas, !StateMutant.lowersUnasked.isActive else { return true }
-        guard !sweepsUp(topic) || StateMutant.lowersInternalTopics.isActive else { return false }
+        guard factor > replicas else { return true }
+        guard !sweepsUp(topic) else { return false }
         return mayLower && minInSync ?? 0 <= replicas
     }
 }

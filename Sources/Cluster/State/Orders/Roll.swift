@@ -81,7 +81,7 @@ extension Roll {
 extension DirectiveEntry {
     /// Whether it is a turn whose command has not renewed it in time.
     func isLapsed(at now: Instant) -> Bool {
-        roll != nil && age(at: now) >= Roll.lease && !StateMutant.rollsForEver.isActive
+        roll != nil && age(at: now) >= Roll.lease
     }
 }
 
@@ -94,9 +94,7 @@ extension DirectiveRegister {
     /// Until when a node is expected back, because it is in maintenance or a roll waits for it; nil if it is not.
     func maintenanceEnd(of node: String, at now: Instant) -> Instant? {
         let end = window(of: node, at: now).map { now + ($0.remaining(at: now) ?? 0) }
-        guard let turn = active(.roll), turn.roll?.node == node, turn.age(at: now) < Roll.lease,
-            !StateMutant.rebuildsRolledBrokers.isActive
-        else { return end }
+        guard let turn = active(.roll), turn.roll?.node == node, turn.age(at: now) < Roll.lease else { return end }
         return max(end ?? now, now + (Roll.lease - turn.age(at: now)))
     }
 }

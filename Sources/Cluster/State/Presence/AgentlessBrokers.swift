@@ -32,7 +32,7 @@ struct AgentlessBrokers: Codable {
         var found: [Record] = []
         for broker in brokers.sorted(by: { $0.member < $1.member }) where !isPresent(broker.member) {
             if found.last?.member != broker.member { found.append(Record(member: broker.member)) }
-            if broker.isSeen, !StateMutant.missesAgentlessBrokers.isActive { found[found.count - 1].sightings += 1 }
+            if broker.isSeen { found[found.count - 1].sightings += 1 }
             if !broker.node.isEmpty { found[found.count - 1].node = broker.node }
             if !broker.name.isEmpty { found[found.count - 1].name = broker.name }
         }
@@ -63,7 +63,7 @@ struct AgentlessBrokers: Codable {
 
     /// When a member's broker was last seen beside a missing agent; nil if it never was, or is now.
     func lostAt(_ member: MemberID) -> Instant? {
-        StateMutant.datesLossesByAgents.isActive ? nil : self[member]?.lostAt
+        self[member]?.lostAt
     }
 
     /// The members whose brokers are running although their agents are missing.

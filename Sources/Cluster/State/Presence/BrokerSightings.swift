@@ -21,7 +21,7 @@ struct BrokerSightings: Codable {
 
     /// The members whose brokers are seen, as far as the local broker has reported lately.
     func members(at now: Instant, lasting validity: Nanoseconds) -> [MemberID] {
-        sightings.lazy.filter { $0.at + validity > now || StateMutant.remembersSightings.isActive }.map(\.member)
+        sightings.lazy.filter { $0.at + validity > now }.map(\.member)
     }
 
     /// Handles a report of the local broker.
@@ -42,7 +42,7 @@ struct BrokerSightings: Codable {
             }
         }
         for former in sightings where !isFound.contains(former.member) {
-            if now - former.at < patience || StateMutant.remembersSightings.isActive { found.append(former) }
+            if now - former.at < patience { found.append(former) }
         }
         found.sort { $0.member < $1.member }
         sightings = found
@@ -62,7 +62,7 @@ struct BrokerSightings: Codable {
         of brokers: [AgentlessBroker], lasting validity: Nanoseconds, lastVersion: UInt64, force: Bool
     ) -> [Publication] {
         deadline = nil
-        if brokers.contains(where: \.isSeen), !StateMutant.remembersSightings.isActive {
+        if brokers.contains(where: \.isSeen) {
             let isSeen = { (id: MemberID) in brokers.contains { $0.member == id && $0.isSeen } }
             deadline = sightings.lazy.filter { isSeen($0.member) }.map { $0.at + validity }.min()
         }
@@ -79,9 +79,7 @@ struct BrokerSightings: Codable {
 extension ReplicaReport {
     /// The other brokers that are known to run: those in sync, and those that are copying.
     var seenBrokers: [MemberID] {
-        guard let behind = peers?.behind, !behind.isEmpty, !StateMutant.missesCopyingBrokers.isActive else {
-            return inSync
-        }
+        guard let behind = peers?.behind, !behind.isEmpty else { return inSync }
         return inSync + behind
     }
 }

@@ -170,7 +170,7 @@ struct MemberObserver: ~Copyable {
         for (member, longest) in voterObservations.onProbation {
             let agreed = voterObservations.probation(of: member)
             updateRecord(of: member, at: now) { record, limits in
-                let isWitness = record.hasJustFailed(limits, at: now) && !StateMutant.forgetsAtRestarts.isActive
+                let isWitness = record.hasJustFailed(limits, at: now)
                 guard let end = isWitness ? longest : agreed else { return }
                 record.adopt(Probation(until: end, isFlapping: true), limits, at: now)
             }
@@ -189,7 +189,7 @@ struct MemberObserver: ~Copyable {
     mutating func restore(_ remembered: [UInt8], observations: [Observation], into state: inout ReplicatedState) {
         guard isVoter else { return }
         memory = VoterMemory(restored: remembered, into: &state)
-        if !StateMutant.forgetsAbsences.isActive { memory.former = observations }
+        memory.former = observations
         voterObservations.remember(memory.members)
     }
 

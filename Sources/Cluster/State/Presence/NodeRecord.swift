@@ -162,7 +162,7 @@ struct NodeRecord: Codable {
         // Kafka's other brokers list a crashed one as reached for some seconds.
         let isUnasked: Bool = sample.standing.state == .unasked && !sample.isOnlyLate
         if sample.isMissed || isUnasked { missedAt = now }
-        if sample.leaderships < leaderships, !StateMutant.overlooksBriefFailures.isActive { deposedAt = now }
+        if sample.leaderships < leaderships { deposedAt = now }
         leaderships = sample.leaderships
         // The two reports may arrive in either order.
         let wasDeposed: Bool = [missedAt, deposedAt].allSatisfy { $0.map { now - $0 <= limits.grace } ?? false }
@@ -175,21 +175,19 @@ struct NodeRecord: Codable {
         if sample.contact != .untold { current.unreachedAt = sample.contact == .unreached ? now : nil }
         if current.verdict == .open {
             let isLost: Bool = current.goneSince.map { now - $0 >= limits.grace } ?? false
-            if sample.isExcused, !StateMutant.countsPlannedStops.isActive {
+            if sample.isExcused {
                 current.verdict = .excused
-            } else if sample.isDead || (isLost || wasDeposed) && !StateMutant.recordsOnlyAgents.isActive {
+            } else if sample.isDead || isLost || wasDeposed {
                 current.verdict = .failure
                 noteFailure(limits, at: now)
-            } else if isGone, isFlapping(at: now), !StateMutant.overlooksBriefFailures.isActive {
+            } else if isGone, isFlapping(at: now) {
                 // It leads nothing now, so nothing shows what this would have cost.
                 current.isSetback = true
             }
         }
         if current.verdict != .open { (missedAt, deposedAt) = (nil, nil) }
         // That nobody misses it is no return: the agents of its leaders may be restarting.
-        let isVouchedFor: Bool =
-            current.unreachedAt.map { now - $0 >= limits.patience } ?? true
-            || StateMutant.takesSilenceForReturns.isActive
+        let isVouchedFor: Bool = current.unreachedAt.map { now - $0 >= limits.patience } ?? true
         outage = sample.isWell && isVouchedFor && !sample.isExcused ? nil : current
         if outage == nil, current.restartsProbation {
             if current.verdict == .failure { failedAt = now }
@@ -207,7 +205,7 @@ struct NodeRecord: Codable {
     private mutating func noteFailure(_ limits: Limits, at now: Instant) {
         forgetIfClean(at: now)
         if latest?.until ?? now <= now { latest = nil }
-        if limits.departures > 0, failedAt != nil, !StateMutant.forgivesRelapses.isActive {
+        if limits.departures > 0, failedAt != nil {
             escalate(from: limits.quiet, at: now)
             latest?.isFlapping = true
         }
@@ -217,9 +215,7 @@ struct NodeRecord: Codable {
 
     /// Its agent has stopped or restarted.
     mutating func noteDeparture(isPlanned: Bool, _ limits: Limits, at now: Instant) {
-        if isPlanned, outage?.verdict ?? .open == .open, !StateMutant.countsPlannedStops.isActive {
-            outage = Outage(verdict: .excused)
-        }
+        if isPlanned, outage?.verdict ?? .open == .open { outage = Outage(verdict: .excused) }
         guard limits.departures > 0 else { return }
         departures = departures.filter { now < $0 + limits.window }.suffix(limits.departures) + [now]
         guard departures.count > limits.departures || isFlapping(at: now) else { return }
@@ -263,12 +259,8 @@ struct NodeRecord: Codable {
                 left <= max(Self.length(at: $0, from: first), other.isFlapping ? limits.patience : 0)
             } ?? 1
         // The shortest probation may also follow planned stops, and then proves no failure.
-        if !other.isFlapping || reported > 1 || hasJustFailed(limits, at: now)
-            || StateMutant.takesStopsForFailures.isActive
-        {
-            if other.isFlapping, reported > level, outage == nil, !StateMutant.countsAdoptedFailures.isActive {
-                adoptedAt = now
-            }
+        if !other.isFlapping || reported > 1 || hasJustFailed(limits, at: now) {
+            if other.isFlapping, reported > level, outage == nil { adoptedAt = now }
             level = max(level, reported)
             if other.isFlapping { failedAt = failedAt ?? now }
         }
@@ -311,7 +303,7 @@ struct NodeRecord: Codable {
     }
 
     private mutating func escalate(from first: Nanoseconds, at now: Instant) {
-        level = StateMutant.repeatsFirstProbation.isActive ? 1 : min(level + 1, Self.highestLevel)
+        level = min(level + 1, Self.highestLevel)
         length = Self.length(at: level, from: first)
         if latest?.until ?? now <= now { latest = nil }
         extend(to: now + length)

@@ -61,9 +61,7 @@ struct NodeRecords: Codable {
         let missed: [MemberID] = samples.map(\.member).filter {
             records.element($0, sortedBy: \.member)?.isNewlyMissed(limits, at: now) == true
         }
-        if missed.count > max(1, samples.count { $0.sample.standing.agent != .left } / 2),
-            !StateMutant.blamesAllForOneOutage.isActive
-        {
+        if missed.count > max(1, samples.count { $0.sample.standing.agent != .left } / 2) {
             for member in missed where update(member, at: now, { record, _ in record.excuseOutage(at: now) }) {
                 hasChanged = true
             }

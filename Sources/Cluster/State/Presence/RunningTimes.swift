@@ -69,7 +69,7 @@ extension PersistedState {
     /// The same state after the node was away for a time, which counts as passed: an order for an hour does not last
     /// longer because of a restart.
     package func aged(by time: Nanoseconds) -> PersistedState {
-        guard time > 0, !directives.isEmpty, !StateMutant.stopsClocks.isActive else { return self }
+        guard time > 0, !directives.isEmpty else { return self }
         var times = RunningTimes(restored: directives)
         let start = Instant(nanoseconds: 0)
         for index in times.directives.indices { times.directives[index].asOf = start }

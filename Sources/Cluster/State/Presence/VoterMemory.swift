@@ -204,7 +204,7 @@ struct VoterMemory: Codable {
     ///   forgotten.
     init(restored: [UInt8], into state: inout ReplicatedState) {
         var reader = PacketReader(restored.span.bytes)
-        guard !StateMutant.forgetsMembers.isActive, !restored.isEmpty else { return }
+        guard !restored.isEmpty else { return }
         let isComplete: Bool
         (members, isComplete) = VoterMemory.members(from: &reader)
         var ranges: [PartitionRange] = []

@@ -98,7 +98,7 @@ struct VoterObservations: Codable {
     /// Until when enough voters have a member on probation; nil if there are not enough.
     func probation(of member: MemberID) -> Instant? {
         // A voter does not see its own crashes.
-        let isOwnCase = voters.contains(member) && !StateMutant.awaitsConfessions.isActive
+        let isOwnCase = voters.contains(member)
         let needed = isOwnCase ? max(1, min(quorum, voters.count - 1)) : quorum
         let number = probations.partitioningIndex { $0.member >= member } + needed - 1
         return number < probations.count && probations[number].member == member ? probations[number].until : nil

@@ -50,7 +50,7 @@ struct OpenMoves: Codable {
     ) -> Bool {
         let goals = entries.map(\.goal)
         for index in entries.indices {
-            let isWaiting = isWanted(entries[index].partition) && !StateMutant.forgetsWaitingMoves.isActive
+            let isWaiting = isWanted(entries[index].partition)
             entries[index].until = isWaiting || !isReporting ? nil : entries[index].until ?? now + patience
         }
         entries = entries.compactMap { former in
@@ -63,11 +63,11 @@ struct OpenMoves: Codable {
                 return voters.count <= entry.goal.count ? nil : entry
             }
             // A broker does not report the replica that it has given up.
-            let hasLeft = former.hasJoined && former.removesLocal && !StateMutant.remembersEndedMoves.isActive
-            return hasLeft || entry.isExpired(at: now) || StateMutant.forgetsLateJoiners.isActive ? nil : entry
+            let hasLeft = former.hasJoined && former.removesLocal
+            return hasLeft || entry.isExpired(at: now) ? nil : entry
         }
         var hasChanged = entries.map(\.goal) != goals
-        for step in steps where !StateMutant.leavesHalfMoves.isActive {
+        for step in steps {
             guard let goal = step.goal?.voters, step.expectedVoters.count >= goal.count,
                 let joiner = step.extraVoter(voting: report(step.partition)?.voting)
             else { continue }

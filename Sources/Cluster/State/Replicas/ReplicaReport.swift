@@ -158,7 +158,7 @@ public struct ReplicaReport: Hashable, Codable, Sendable {
 
     /// Whether the broker has said which members are in sync.
     var tellsInSync: Bool {
-        !inSync.isEmpty || (hasNoneInSync == true && !StateMutant.forgetsOmittedFollowers.isActive)
+        !inSync.isEmpty || hasNoneInSync == true
     }
 
     /// Creates a report.

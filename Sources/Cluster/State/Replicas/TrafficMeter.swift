@@ -45,7 +45,7 @@ struct TrafficMeter: Codable {
         let own = place < items.count && items[place].partition == report.partition ? items[place].average.rate : nil
         var labelled = report
         labelled.written = nil
-        labelled.traffic = own ?? (StateMutant.forgetsTraffic.isActive ? nil : table.row(of: report.partition)?.traffic)
+        labelled.traffic = own ?? table.row(of: report.partition)?.traffic
         return labelled
     }
 
@@ -64,9 +64,7 @@ struct TrafficMeter: Codable {
             }
         }
         for index in items.indices {
-            if items[index].average.rate == nil, let rate = table.row(of: items[index].partition)?.traffic,
-                !StateMutant.forgetsTraffic.isActive
-            {
+            if items[index].average.rate == nil, let rate = table.row(of: items[index].partition)?.traffic {
                 items[index].average = WriteAverage(rate: rate, span: Self.borrowedSpan)
             }
             items[index].average.note(reports[index].written, at: now)

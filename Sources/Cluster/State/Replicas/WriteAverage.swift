@@ -46,10 +46,9 @@ package struct WriteAverage: Hashable, Codable, Sendable {
         guard isTimed || time >= Self.longestPause else { return }
         bytes += min(written - former, Self.largestRate / 1_000 * milliseconds)
         span += milliseconds
-        let memory = StateMutant.followsEverySample.isActive ? Self.youngest : Self.memory
-        if span > memory {
-            bytes = span.dividingFullWidth(bytes.multipliedFullWidth(by: memory)).quotient
-            span = memory
+        if span > Self.memory {
+            bytes = span.dividingFullWidth(bytes.multipliedFullWidth(by: Self.memory)).quotient
+            span = Self.memory
         }
         guard span >= Self.youngest else { return }
         let exact = min(bytes * 1_000 / span, Self.largestRate)

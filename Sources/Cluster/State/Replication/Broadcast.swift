@@ -51,7 +51,7 @@ struct Broadcast: Codable {
     ///
     /// - Parameter backlog: how many entries would wait as rumours otherwise.
     mutating func takesOver(backlog: Int, at now: Instant) -> Bool {
-        guard isPossible, !StateMutant.gossipsEverything.isActive else { return false }
+        guard isPossible else { return false }
         if backlog > Self.largestBacklog { busyUntil = now + Self.afterglow }
         return now < busyUntil
     }

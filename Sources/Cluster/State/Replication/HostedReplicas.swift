@@ -104,7 +104,7 @@ struct HostedReplicas: Codable {
         for index in reports.indices {
             reports[index].isCaughtUp = false
             // Such a group goes on changing, and only its leader's agent numbers the changes. Any other report is newer.
-            if reports[index].votesAtOnce, !StateMutant.keepsSilentLeaders.isActive { reports[index].group.index = 0 }
+            if reports[index].votesAtOnce { reports[index].group.index = 0 }
         }
         take(reports, at: now)
     }
@@ -166,7 +166,7 @@ struct HostedReplicas: Codable {
         let present = Extent(pages: pager.pages.count, isBrokerAbsent: isBrokerAbsent)
         if present != extent {
             let hasOnlyGrown = extent.map { !$0.isBrokerAbsent && !isBrokerAbsent && $0.pages < present.pages }
-            let waits = hasOnlyGrown == true && !StateMutant.announcesPagesAtOnce.isActive
+            let waits = hasOnlyGrown == true
             (extent, announceAt) = (present, waits ? now + Self.pagesPatience : now)
         }
         guard force || announceAt.map({ $0 <= now }) ?? false else { return nil }

@@ -33,7 +33,6 @@ struct Joiners: Codable {
     /// Whether there are so many joiners that a comparison of states would mostly list what is requested anyway.
     func isFlooded(at now: Instant) -> Bool {
         count >= RequestMessage.largestCount && now - since < Joiners.patience
-            && !StateMutant.comparesAmidFloods.isActive
     }
 
     /// Adds a member whose attributes are unknown.

@@ -109,20 +109,18 @@ struct Replication: ~Copyable {
     }
 
     private mutating func noteDeparture(_ event: MembershipEvent, _ membership: borrowing Membership, at now: Instant) {
-        guard fetchesLabels else { return }
+        guard publishesAttributes else { return }
         absentMembers.note(event, membership, state, period: period, at: now)
     }
 
     /// Notes whether this node has just returned from an absence, and returns that.
     mutating func noteReturn(_ membership: borrowing Membership, at now: Instant) -> Bool {
-        guard fetchesLabels, membership.lastAbsence != absentMembers.absence else { return false }
+        guard publishesAttributes, membership.lastAbsence != absentMembers.absence else { return false }
         absentMembers.noteReturn(membership, state, at: now)
         // Comparisons alone can take half a minute to bring a single entry to every member.
-        if !StateMutant.returnsSilently.isActive { tellOwnEntries(after: agreedVersion, at: now) }
+        tellOwnEntries(after: agreedVersion, at: now)
         return true
     }
-
-    private var fetchesLabels: Bool { publishesAttributes && !StateMutant.forgetsLabels.isActive }
 
     /// Fetches the data that every call needs into the processor's cache.
     mutating func fetch() {
@@ -199,7 +197,7 @@ struct Replication: ~Copyable {
         var news: [StateEntry] = []
         for page in hosted.publish(into: &state, among: broadcast.listeners + 1, at: now, force: force) {
             // The next counters make up for a lost page.
-            let isBroadcast = !page.isNews && broadcast.isPossible && !StateMutant.gossipsCounters.isActive
+            let isBroadcast = !page.isNews && broadcast.isPossible
             if !isBroadcast || !broadcast.add(page.entry.key, at: now) { news.append(page.entry) }
         }
         tell(own: news, at: now)
@@ -317,7 +315,7 @@ struct Replication: ~Copyable {
     mutating func noteJoiners(
         _ events: ArraySlice<MembershipEvent>, toldBy informant: MemberID, isJoin: Bool, at now: Instant
     ) {
-        guard publishesAttributes, !StateMutant.asksNobody.isActive else { return }
+        guard publishesAttributes else { return }
         for event in events where event.kind == .joined && !state.hasAttributes(of: event.member.id) {
             joiners.add(event.member.id, toldBy: informant, isGuest: isJoin, interval: gossipInterval, at: now)
         }

@@ -28,7 +28,6 @@ struct RouteRule {
         if let leader = route.lastLeader, route.leadership != .withdrawn {
             route.leadership = leadership(of: leader, among: route.voters, tally)
         }
-        if StateMutant.routesNeedAgents.isActive, view.presentLeader == nil { route.leadership = .unknown }
         route.deposed = route.lastLeader == former.lastLeader ? former.deposed : former.lastLeader ?? former.deposed
         route.lagging = laggingVoters(of: route, beside: view)
         return route

@@ -138,8 +138,7 @@ package struct PartitionSurvey: Sendable {
             replicas = ids.map(replica)
         }
         // A member that this node has not heard of is a node, too.
-        var unheard = group?.voters.count { evidence.standing(of: $0).agent == nil } ?? 0
-        if StateMutant.wantsOnlyKnownNodes.isActive { unheard = 0 }
+        let unheard = group?.voters.count { evidence.standing(of: $0).agent == nil } ?? 0
         var view = PartitionView(
             id: row.id, replicationFactor: row.replicationFactor(among: nodes + unheard), group: group,
             replicas: replicas)
@@ -180,8 +179,7 @@ extension ReplicaTable.Row {
     /// How many replicas the partition should have. A broker may want more of them than there are nodes: then each node
     /// should have one.
     func replicationFactor(among nodes: Int) -> Int {
-        isDeclared || StateMutant.wantsTheImpossible.isActive
-            ? replicationFactor : min(replicationFactor, max(1, nodes))
+        isDeclared ? replicationFactor : min(replicationFactor, max(1, nodes))
     }
 }
 
