@@ -67,6 +67,7 @@ extension Look.Heading {
         self.init(node: answer.node)
         takesOver = answer.takesOver ? true : nil
         (isDrained, hidden, batch) = (answer.isDrained, answer.hidden, answer.batch)
+        isCordoned = answer.isDrained && answer.isCordoned
         (cancels, relays, throttles) = (answer.cancels, answer.relays, answer.throttles)
         showsAll = answer.showsAll ? true : nil
         late = answer.late.isEmpty ? nil : answer.late

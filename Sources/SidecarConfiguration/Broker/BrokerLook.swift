@@ -126,6 +126,8 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
     package var groups: [Group]
     /// Whether the broker leads nothing and takes no replicas now.
     package var isDrained = false
+    /// Whether the node is drained only by a cordon, and still leads.
+    package var isCordoned: Bool = false
     /// How many changes the adapter takes in one request.
     package var batch = 1
     /// How many replicas the broker holds that the adapter cannot see.
@@ -169,7 +171,7 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
         case node, groups, drained, batch, hidden, cancels, relays, failed, takesOver, tool
         case checks, watched, cluster, nodes, forget, forgetEach, rack, tags, room, alarms, failedDisks, unseen
         case overview, throttles, showsAll, remedies, flow, limits, mark, since, gone, run, recovery, resize
-        case rackInferred, late, disks, unsafeMoves
+        case rackInferred, late, disks, unsafeMoves, cordoned
     }
 
     /// Decodes a look; keys that it does not have are refused.
@@ -184,6 +186,7 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
         node = try container.decode(String.self, forKey: .node)
         groups = try container.decode([Group].self, forKey: .groups)
         isDrained = try container.decodeIfPresent(Bool.self, forKey: .drained) ?? false
+        isCordoned = try container.decodeIfPresent(Bool.self, forKey: .cordoned) ?? false
         hidden = Int(Int32(clamping: try container.decodeNumberIfPresent(forKey: .hidden) ?? 0))
         cancels = try container.decodeIfPresent(Bool.self, forKey: .cancels) ?? false
         takesOver = try container.decodeIfPresent(Bool.self, forKey: .takesOver) ?? false

@@ -121,6 +121,7 @@ extension SimulatedBrokers {
         guard !processes[node].faults.contains(.adapterFails) else { return nil }
         var heading = Look.Heading(node: names[node])
         heading.isDrained = processes[node].drainedSince != nil
+        heading.isCordoned = heading.isDrained && areDrainsCordons
         // An adapter that cannot cancel is an earlier one, which takes one change at a time.
         heading.batch = model.kind == .kafka ? 1_000 : model.cancels ? 16 : 1
         heading.cancels = model.cancels && model.kind != .rabbitmq

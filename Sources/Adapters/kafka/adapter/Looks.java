@@ -141,6 +141,7 @@ final class Looks {
         Map<String, Object> answer = Json.object("node", Integer.toString(own), "batch", BATCH);
         addGroups(answer, own, contract, asked, isKnown);
         if (disks.volumes().areCordoned()) answer.put("drained", true);
+        if (contract >= 10 && disks.volumes().areCordoned()) answer.put("cordoned", true);
         if (contract < 2) return answer;
         answer.put("cancels", true);
         answer.put("relays", true);

@@ -21,14 +21,7 @@ extension PolledBroker {
             .otherCluster, about: look.heading.isOfOtherCluster ? [look.rules.cluster ?? ""] : [])
         // A broker's own agent knows better, if it can poll.
         let late = BrokerComplaint(.lateBroker, about: (look.heading.late ?? []).filter { !hasSpeakingAgent($0) })
-        let own = look.rules.complaints.filter { $0.kind != .fullDisk || !Self.isAllReserved(in: look) }
-        return own + watched + [other, late].compactMap(\.self)
-    }
-
-    /// Whether every group on the node's disk has reserved its space. Together they may fill it without harm.
-    private static func isAllReserved(in look: Look) -> Bool {
-        let stored = look.groups.filter { $0.member(look.heading.node) != nil && $0.isVolatile != true }
-        return !stored.isEmpty && stored.allSatisfy { $0.reserves != nil }
+        return look.complaints(in: look.rules, of: look.heading.node) + watched + [other, late].compactMap(\.self)
     }
 
     /// The watched groups of a new look that applications are still creating, or that elect a leader, in order.

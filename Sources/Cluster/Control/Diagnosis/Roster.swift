@@ -44,8 +44,6 @@ struct Roster {
         var isConfirmed = true
         /// It may have ended.
         var probation: Probation?
-        /// Whether its broker takes no new replicas, and still leads.
-        var isCordonedInBroker: Bool = false
 
         /// Whether the member has published its place itself, and its broker has reported what it holds.
         var hasSaidAll: Bool { attributes != nil && isSelfDescribed && hasReported }
@@ -61,9 +59,11 @@ struct Roster {
             standing.isSlow = isPresent && troubles?.isSlow == true
             return standing
         }
+        /// Whether its broker takes no new replicas, and still leads. That means the same as an operator's cordon.
+        var isCordonedInBroker: Bool { attributes?.isBrokerCordoned ?? false }
         /// Whether its broker says that it leads nothing and takes no replicas now.
         var isBrokerDrained: Bool {
-            isPresent && attributes?.isBrokerDrained ?? false
+            isPresent && !isCordonedInBroker && attributes?.isBrokerDrained ?? false
         }
         /// Whether a broker that takes whole lists of replicas refuses each new one that has this node.
         var isUnlistable: Bool { isBrokerDrained || isPresent && isCordonedInBroker }

@@ -51,7 +51,7 @@ extension Situation {
     /// replica is missing meanwhile, so the wait is no longer than a start takes.
     func awaitedUntil(_ entry: Roster.Entry) -> Instant? {
         guard entry.state == .dead || entry.state == .left && !entry.isRemoved, entry.hasSaidAll, !isFlapping(entry),
-            directives.order(for: entry.name, at: now) == nil, !directives.isConfirmed(entry.id),
+            order(for: entry) == nil, !directives.isConfirmed(entry.id),
             // Otherwise its agent has been gone for long, and only its broker went just now.
             entry.brokerLostAt == nil
         else { return nil }

@@ -3,6 +3,11 @@ import SWIM
 
 /// How the planner sees the members.
 extension Situation {
+    /// The operation that applies to a member. A cordon counts alike, whether Muster or the broker has it.
+    func order(for entry: Roster.Entry) -> Directive? {
+        directives.order(for: entry.name, at: now) ?? (entry.isCordonedInBroker ? .cordon(node: entry.name) : nil)
+    }
+
     /// How the planner sees a member; nil if it need not see it.
     ///
     /// - Parameters:
@@ -17,7 +22,7 @@ extension Situation {
             node.successor = successor(of: entry).map(roster.name)
             return node
         }
-        let order = directives.order(for: entry.name, at: now)
+        let order = order(for: entry)
         if order == nil, entry.isPresent, entry.hasSaidAll, entry.standing.canTake {
             let isClosed = hasNoRoom(entry) || isAvoided(entry) && !isLastResort
             return node(entry.isSteppingAside ? .maintenance : isClosed ? .cordoned : .up)
@@ -44,7 +49,7 @@ extension Situation {
     /// A member that would be up for the planner if its broker's answers were not late, or if it were back from what
     /// looks like a restart; nil for any other.
     func expectedNode(for entry: Roster.Entry) -> Node? {
-        guard directives.order(for: entry.name, at: now) == nil, entry.isSelfDescribed, !entry.standing.isSpeaking,
+        guard order(for: entry) == nil, entry.isSelfDescribed, !entry.standing.isSpeaking,
             !isGivenUp(entry), !isAvoided(entry), !hasNoRoom(entry), !entry.isSteppingAside
         else { return nil }
         // An adapter that fails outright may do so for ever.

@@ -60,7 +60,7 @@ extension Situation {
         }
         let name = entry.name
         guard entry.isPresent else { return state == .dead ? nil : held("dead") }
-        switch directives.order(for: name, at: now) {
+        switch order(for: entry) {
         case .replace(_, let successor)?:
             guard state == .draining else { return held("replaced") }
             let reason = MoveReasonCode.replacement.reason("\(successor) takes over the replicas of \(name)")

@@ -299,6 +299,6 @@ struct CordonedMembers {
         guard let name else { return nil }
         return
             "broker \(name) is cordoned, so Kafka refuses to reassign \(partitions.summary): lift the cordon with "
-            + "'muster uncordon \(ShellWord.quoted(name))' and --bootstrap-server, which clears its cordoned.log.dirs"
+            + "'muster uncordon \(ShellWord.quoted(name))', which clears its cordoned.log.dirs"
     }
 }

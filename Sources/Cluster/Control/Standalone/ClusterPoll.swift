@@ -5,11 +5,10 @@ package struct ClusterPoll: Sendable {
         package var name: String
         /// What it says of itself; nil if it is down.
         package var rules: BrokerRules?
+        /// Whether Kafka has cordoned all of its disks.
         package var isDrained: Bool
         /// The rack that it had, if it is down and the others still know that.
         package var lastRack: String?
-        /// Whether it is drained, and still leads its partitions.
-        var isCordoned: Bool = false
 
         package init(name: String, rules: BrokerRules?, isDrained: Bool, lastRack: String? = nil) {
             (self.name, self.rules, self.isDrained, self.lastRack) = (name, rules, isDrained, lastRack)

@@ -204,11 +204,12 @@ struct PolledCluster {
             attributes.facts = BrokerFacts(room: nodes[place].room.room, rack: rules.rack, tags: rules.tags)
             attributes.facts.throttles = look.heading.throttles
             attributes.facts.disks = disks ?? known
-            (attributes.troubles.complaints, attributes.isBrokerDrained) = (rules.complaints, broker.isDrained)
+            attributes.troubles.complaints = look.complaints(in: rules, of: broker.name)
+            (attributes.isBrokerDrained, attributes.isBrokerCordoned) = (broker.isDrained, broker.isDrained)
             if look.heading.late?.contains(broker.name) == true {
                 attributes.troubles.complaints.append(BrokerComplaint(.overduePoll, text: "its time limit"))
             }
-            (nodes[place].entry.attributes, nodes[place].entry.isCordonedInBroker) = (attributes, broker.isCordoned)
+            nodes[place].entry.attributes = attributes
         }
     }
 

@@ -7,9 +7,6 @@ extension StandaloneRun {
     var snapshot: ClusterSnapshot {
         var planner = coordinator
         planner.situation.directives = DirectiveRegister()
-        for entry in cluster.members where entry.isCordonedInBroker {
-            planner.situation.directives.add(.directive(.cordon(node: entry.name)), at: planner.situation.now)
-        }
         return ClusterSnapshot(coordinator: planner, members: cluster.members, state: cluster.state, look: look)
     }
 

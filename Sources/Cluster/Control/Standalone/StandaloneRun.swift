@@ -257,12 +257,6 @@ package struct StandaloneRun {
         polledBrokers = poll.brokers
         // A dead broker without replicas must not count towards a mass failure.
         poll.brokers.removeAll { $0.rules == nil }
-        // A cordon in the broker only keeps new replicas away. An agent would also take the node's leaders.
-        for place in poll.brokers.indices where poll.brokers[place].isDrained {
-            let name: String = poll.brokers[place].name
-            (poll.brokers[place].isDrained, poll.brokers[place].isCordoned) = (false, true)
-            if !directives.hasOrder(for: name) { record(.directive(.cordon(node: name)), at: now) }
-        }
         // A command sees the writes of a few seconds. A plan for those would chase bursts.
         coordinator.note(cluster.take(poll, traffic: { _ in nil }, beganAt: beganAt, at: now), at: now)
         if cluster.noteRacks(of: polledBrokers) { coordinator.note(.attributes, at: now) }

@@ -173,6 +173,7 @@ extension ClusterNode {
         let complaints = readable(polledBroker.complaints)
         describeItself(at: now) { [domain] attributes in
             (attributes.brokerName, attributes.isBrokerDrained) = (look.heading.node, look.heading.isDrained)
+            attributes.isBrokerCordoned = look.heading.isCordoned
             (attributes.facts, attributes.domain) = (facts, domain)
             attributes.troubles.unreported = unreported
             attributes.troubles.missesLeaders = polledBroker.missesLeaders

@@ -96,14 +96,11 @@ extension ClusterNode {
     }
 
     /// Whether a member's broker keeps new replicas off itself by a setting, which its agent can remove.
-    func hasBrokerCordon(_ id: MemberID) -> Bool {
-        guard let attributes = replication.state.attributes(of: id), attributes.isBrokerDrained else { return false }
-        return replication.state.partitions.voting == .none || attributes.facts.disks != nil
-    }
+    func hasBrokerCordon(_ id: MemberID) -> Bool { replication.state.attributes(of: id)?.isBrokerCordoned ?? false }
 
     /// The request that lifts the cordon of the whole broker, if that is ordered and due.
     mutating func takeUncordon(at now: Instant) -> DiskChange? {
-        guard let look = polledBroker?.look, look.heading.isDrained,
+        guard let look = polledBroker?.look, look.heading.isCordoned,
             ownDiskOrders.contains(where: { $0.diskOrder?.disk.path == DiskName.all })
         else {
             polledBroker?.uncordonedAt = nil
@@ -123,7 +120,7 @@ extension ClusterNode {
         for record in ownDiskOrders {
             let disk: BrokerDisks.Disk? = disks.first { $0.path == record.diskOrder?.disk.path }
             let isAll = record.diskOrder?.disk.path == DiskName.all
-            let isCordoned = isAll ? polledBroker?.look?.heading.isDrained : disk?.isCordoned
+            let isCordoned = isAll ? polledBroker?.look?.heading.isCordoned : disk?.isCordoned
             let ending: Reason
             if isCordoned == nil || record.diskOrder?.isDrain == false && isCordoned == false {
                 ending = EndingCode.done.reason(isCordoned == nil ? "the disk is removed" : "the disk is open")

@@ -140,6 +140,21 @@ extension BrokerComplaint {
     }
 }
 
+extension Look {
+    /// What a node's rules say is wrong with it: for its agent, for a command without agents, and for `muster inspect`.
+    ///
+    /// - Complexity: O(groups) while a disk is nearly full
+    package func complaints(in rules: BrokerRules, of node: String) -> [BrokerComplaint] {
+        rules.complaints.filter { $0.kind != .fullDisk || !isAllReserved(on: node) }
+    }
+
+    /// Whether every group on a node's disk has reserved its space. Together they may fill it without harm.
+    private func isAllReserved(on node: String) -> Bool {
+        let stored = groups.lazy.filter { $0.member(node) != nil && $0.isVolatile != true }
+        return !stored.isEmpty && stored.allSatisfy { $0.reserves != nil }
+    }
+}
+
 extension BrokerRules {
     /// What they say is wrong with the node.
     var complaints: [BrokerComplaint] {

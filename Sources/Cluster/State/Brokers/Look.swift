@@ -81,6 +81,8 @@ package struct Look: Hashable, Codable, Sendable {
         package var node: String
         /// Whether the broker leads nothing and takes no replicas now.
         package var isDrained = false
+        /// ``NodeAttributes/isBrokerCordoned``
+        package var isCordoned: Bool = false
         /// How many replicas the broker holds that the look does not show.
         package var hidden = 0
         /// How many changes the adapter takes at once.

@@ -13,6 +13,7 @@ extension NodeAttributes {
     /// The broker's name and the settings that should be equal on all members are published in the same way.
     private static let brokerNameKey = "muster.broker"
     private static let drainedKey = "muster.drained"
+    private static let cordonedValue: String = "cordoned"
     private static let brokerlessKey = "muster.brokerless"
     private static let stoppingKey = "muster.stopping"
     private static let unreportedKey = "muster.unreported"
@@ -41,7 +42,7 @@ extension NodeAttributes {
             } else if tag.key == NodeAttributes.brokerNameKey, !tag.value.isEmpty {
                 brokerName = tag.value
             } else if tag.key == NodeAttributes.drainedKey {
-                isBrokerDrained = true
+                (isBrokerDrained, isBrokerCordoned) = (true, tag.value == NodeAttributes.cordonedValue)
             } else if tag.key == NodeAttributes.brokerlessKey {
                 isBrokerless = true
             } else if tag.key == NodeAttributes.stoppingKey {
@@ -119,7 +120,7 @@ extension NodeAttributes {
         }
         if isBrokerDrained {
             writer.write(NodeAttributes.drainedKey)
-            writer.write("1")
+            writer.write(isBrokerCordoned ? NodeAttributes.cordonedValue : "1")
         }
         if let stopping {
             writer.write(NodeAttributes.stoppingKey)

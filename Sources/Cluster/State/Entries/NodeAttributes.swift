@@ -19,6 +19,8 @@ public struct NodeAttributes: Hashable, Codable, Sendable {
     package var brokerName: String?
     /// Whether its broker says that it leads nothing and takes no replicas now: it is drained, or in maintenance.
     package var isBrokerDrained = false
+    /// Whether its broker is drained only by a cordon, as Kafka's: it takes no new replicas, and still leads.
+    package var isBrokerCordoned: Bool = false
     /// How far the node is if it is about to stop; nil if it is not.
     package var stopping: StopStage?
     /// How far the node is in its turn of a rolling restart; nil if it has nothing to say of one.
@@ -105,7 +107,8 @@ public struct NodeAttributes: Hashable, Codable, Sendable {
     public static func == (lhs: NodeAttributes, rhs: NodeAttributes) -> Bool {
         lhs.domain == rhs.domain && lhs.weight == rhs.weight && lhs.capacity == rhs.capacity && lhs.tags == rhs.tags
             && lhs.brokerName == rhs.brokerName && lhs.isBrokerDrained == rhs.isBrokerDrained
-            && lhs.stopping == rhs.stopping && lhs.rolling == rhs.rolling
+            && lhs.isBrokerCordoned == rhs.isBrokerCordoned && lhs.stopping == rhs.stopping
+            && lhs.rolling == rhs.rolling
     }
 
     /// Hashes what ``==(_:_:)`` compares.
@@ -116,6 +119,7 @@ public struct NodeAttributes: Hashable, Codable, Sendable {
         hasher.combine(tags)
         hasher.combine(brokerName)
         hasher.combine(isBrokerDrained)
+        hasher.combine(isBrokerCordoned)
         hasher.combine(stopping)
         hasher.combine(rolling)
     }
