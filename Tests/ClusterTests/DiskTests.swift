@@ -52,6 +52,27 @@ import Testing
         return planner
     }
 
+    @Test func aTieredReplicaCountsWithItsOwnSize() {
+        var group = Look.Group(
+            PartitionID(topic: "t", index: 0), wants: 2, leader: "2",
+            members: [Look.Member(name: "1", lag: 0, disk: 0, bytes: 8), Look.Member(name: "2", lag: 0, disk: 0)])
+        group.bytes = 500
+        let report = BrokerDisks(["a", "b"].map { BrokerDisks.Disk(path: $0, capacity: 1_000, free: 400) })
+        let look = Look(Look.Heading(node: "1"), groups: [group])
+        let layouts = DiskLayout.all(of: [("1", report), ("2", report)], in: look, draining: [])
+        #expect(layouts.map { $0.replicas.map(\.bytes) } == [[8], [500]])
+    }
+
+    @Test func anIgnoredCordonIsAProblemOnlyForAClosedDisk() {
+        var report = BrokerDisks(["a", "b"].map { BrokerDisks.Disk(path: $0, capacity: 1_000, free: 1_000) })
+        report.list[0].cordonFault = "ignored"
+        let look = Look(Look.Heading(node: "1"), groups: [])
+        func fault(draining path: String) -> String? {
+            DiskLayout.all(of: [("1", report)], in: look, draining: [DiskName(node: "1", path: path)])[0].cordonFault
+        }
+        #expect(fault(draining: "a") == "ignored" && fault(draining: "b") == nil)
+    }
+
     @Test(arguments: 1...40 as ClosedRange<UInt64>) func smallReplicasAreBalancedWithFewBytes(seed: UInt64) {
         let (capacities, replicas) = drawn(seed, largest: 10)
         let before = layout(capacities: capacities, replicas: replicas)

@@ -152,6 +152,48 @@ import Testing
         #expect(advice.hasSuffix("Their nodes are running: repair the failed disks, and restart their brokers"))
     }
 
+    @Test func aTieredReplicaCountsWithItsOwnSize() throws {
+        let inspection = try inspect(nodes("abc"), [group("t", "1 2 3", ["sizes": ["3": 7]])])
+        #expect(inspection.nodes.map(\.now.bytes) == [100, 100, 7])
+        #expect(inspection.nodes.map(\.planned.bytes) == [100, 100, 7])
+    }
+
+    @Test func reservedSpaceIsNoFullDisk() throws {
+        let facts = [1: room(free: 10)]
+        #expect(try risks(inspect(nodes("abc", facts), [group("t", "1 2 3")])).contains("disk-full 1"))
+        let reserved = group("t", "1 2 3", ["reserves": 990])
+        #expect(try !risks(inspect(nodes("abc", facts), [reserved])).contains("disk-full 1"))
+    }
+
+    @Test(arguments: 1...200 as ClosedRange<UInt64>) func healthFailsExactlyForTheRisksOfThePresent(seed: UInt64) throws
+    {
+        var random = RandomGenerator(seed: seed)
+        func isRare() -> Bool { random.next() % 12 == 0 }
+        let isDown = (1...4).map { $0 > 1 && isRare() }
+        let troubles: [Object] = [
+            room(free: 30), room(free: 100), ["alarms": ["disk"]], ["failedDisks": ["/d"]], ["drained": true],
+            disks([980, 100]),
+        ]
+        var facts: [Int: Object] = [:]
+        for node in 1...4 where isRare() { facts[node] = troubles[Int(random.next() % 6)] }
+        let groups = (0..<3).map { first in
+            let replicas = (first...first + Int(random.next() % 3)).map { place in
+                "\(place % 4 + 1)" + (isDown[place % 4] ? "!" : isRare() ? "?" : "")
+            }
+            return group("t\(first)", replicas.joined(separator: " "), ["needs": isRare() ? 2 : 1])
+        }
+        let racks = String(zip("abcd", isDown).map { $1 ? "-" : $0 })
+        let inspection = try inspect(nodes(racks, facts), groups)
+        let brokers = try #require(inspection.cluster.survey.overview).nodes.map {
+            ClusterPoll.Broker(name: $0, rules: $1.rules.with($1.disks), isDrained: $1.isDrained)
+        }
+        let health = StandaloneHealth(ClusterPoll(inspection.cluster.look, brokers: brokers), configuration: .init())
+        let present = inspection.risks.filter {
+            $0.severity == .critical || [.missingReplicas, .behind].contains($0.rule)
+        }
+        #expect(health.isHealthy == present.isEmpty, "\(health.headline); \(risks(inspection))")
+    }
+
     @Test func risksComeWorstFirst() throws {
         let facts = [
             1: room(free: 120), 2: room(free: 330, reserve: 300), 3: ["alarms": ["memory"]], 4: ["failedDisks": ["/d"]],

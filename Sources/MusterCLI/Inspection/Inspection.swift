@@ -78,23 +78,25 @@ struct Inspection {
         self.kept = kept.filter { !moved.contains($0) }
 
         var (now, planned): ([String: Load], [String: Load]) = ([:], [:])
+        var smaller: [PartitionID: [String: UInt64]] = [:]
         let leaderless = Set(cluster.look.groups.lazy.filter { $0.leader == nil }.map(\.partition))
         for group in cluster.look.groups {
             let isManaged = cluster.managed.select(group.partition.topic)
             let traffic = cluster.survey.traffic[group.partition]
             for member in group.members {
-                now[member.name, default: Load()].add(
-                    bytes: group.bytes, traffic: traffic, leads: member.name == group.leader)
+                let (bytes, leads) = (group.bytes(of: member), member.name == group.leader)
+                now[member.name, default: Load()].add(bytes: bytes, traffic: traffic, leads: leads)
+                if bytes < group.bytes { smaller[group.partition, default: [:]][member.name] = bytes }
                 if isManaged { continue }
-                planned[member.name, default: Load()].add(
-                    bytes: group.bytes, traffic: traffic, leads: member.name == group.leader)
+                planned[member.name, default: Load()].add(bytes: bytes, traffic: traffic, leads: leads)
             }
         }
         for partition in plan.assignment {
             let leader = leaderless.contains(partition.id) ? nil : partition.replicas.first
             for name in partition.replicas {
                 planned[name, default: Load()].add(
-                    bytes: partition.bytes, traffic: partition.load, leads: name == leader)
+                    bytes: smaller[partition.id]?[name] ?? partition.bytes, traffic: partition.load,
+                    leads: name == leader)
             }
         }
         nodes = cluster.nodes.map {

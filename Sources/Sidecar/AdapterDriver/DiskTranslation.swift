@@ -20,7 +20,7 @@ extension BrokerDisks {
                 var disk: Disk = Disk(path: answered.path, capacity: answered.capacity, free: answered.free)
                 (disk.isFailed, disk.isCordoned) = (answered.isFailed, answered.isCordoned)
                 disk.metadata = answered.metadata.map { DiskUse.Metadata(rawValue: $0) ?? .unknown }
-                disk.device = answered.device
+                (disk.device, disk.cordonFault) = (answered.device, answered.cordonFault)
                 return disk
             })
         copies = disks.moves.map {

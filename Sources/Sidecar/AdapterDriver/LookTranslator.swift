@@ -111,7 +111,7 @@ extension Look.Group {
                 let lag = member.lag.map { group.learners.contains(member.name) ? max(1, $0) : $0 }
                 return Look.Member(
                     name: member.name, lag: group.failed.contains(member.name) ? nil : lag,
-                    disk: group.disks[member.name])
+                    disk: group.disks[member.name], bytes: group.sizes[member.name])
             })
         (key, isNumbered, bytes) = (group.key, group.partition != nil, group.bytes ?? 0)
         (prefers, becomes) = (group.prefers, group.becomes)

@@ -14,9 +14,11 @@ extension BrokerLook {
             package var metadata: String?
             /// Equal for directories on one file system.
             package var device: UInt64?
+            /// What to do, if a cordon of this disk has no effect or would have none.
+            package var cordonFault: String?
 
             private enum CodingKeys: String, CodingKey, CaseIterable {
-                case path, capacity, free, failed, cordoned, metadata, device
+                case path, capacity, free, failed, cordoned, metadata, device, ignoresCordon
             }
 
             package init(from decoder: any Decoder) throws {
@@ -29,6 +31,7 @@ extension BrokerLook {
                 isCordoned = try container.decodeIfPresent(Bool.self, forKey: .cordoned) ?? false
                 metadata = try container.decodeIfPresent(String.self, forKey: .metadata)
                 device = try container.decodeNumberIfPresent(forKey: .device)
+                cordonFault = try container.decodeIfPresent(String.self, forKey: .ignoresCordon)
             }
         }
 
@@ -87,7 +90,8 @@ extension BrokerLook {
             guard !list.isEmpty, Set(list.map(\.path)).count == list.count else {
                 throw ContractViolation("disks.list", "expected 1 to \(Self.most) disks, each path once")
             }
-            try BrokerLook.check(texts: [hazard, unthrottled].compactMap(\.self), most: 2, longest: 4_096, at: "disks")
+            let texts = ([hazard, unthrottled] + list.map(\.cordonFault)).compactMap(\.self)
+            try BrokerLook.check(texts: texts, most: Self.most + 2, longest: 4_096, at: "disks")
             let isValid: Bool = moves.allSatisfy { move in
                 move.to < list.count && (1...BrokerLook.longestKey).contains(move.key.count) && !move.key.contains("")
                     && move.partition ?? 0 <= BrokerLook.largestPartition

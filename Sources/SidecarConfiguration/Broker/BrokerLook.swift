@@ -54,6 +54,8 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
         package var reserves: UInt64?
         /// By member: the disk that has its replica, as an index of that node's ``Disks/list``.
         package var disks: [String: UInt8] = [:]
+        /// By member: the size of a whole replica that is smaller than ``bytes``.
+        package var sizes: [String: UInt64] = [:]
 
         /// How a group decides on its members.
         package enum Votes: String, Decodable, Hashable, Sendable, CaseIterable {
@@ -87,7 +89,7 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
         private enum CodingKeys: String, CodingKey, CaseIterable {
             case key, partition, wants, leader, prefers, bytes, becomes, votes, members, needs, requires, failed, order
             case written, traffic, leftover, volatile, limits, reserves, copyStopsWrites, stored, position, disks
-            case learners
+            case learners, sizes
         }
 
         /// Decodes a group; keys that it does not have are refused.
@@ -118,6 +120,7 @@ package struct BrokerLook: Hashable, Decodable, Sendable {
             stored = try container.decodeNumberIfPresent(forKey: .stored)
             position = try container.decodeNumberIfPresent(forKey: .position)
             disks = try container.decodeIfPresent([String: UInt8].self, forKey: .disks) ?? [:]
+            sizes = try container.decodeIfPresent([String: UInt64].self, forKey: .sizes) ?? [:]
         }
     }
 

@@ -50,6 +50,31 @@ def reads_back_cordons(folder: Path, cluster: Cluster) -> None:
     command.adapter.end()
 
 
+def polls_tell_of_ignored_cordons(folder: Path, cluster: Cluster) -> None:
+    """an agent's poll names each directory whose cordon Kafka would ignore, and tells a broker's cordon from a drain"""
+    with started(folder, cluster) as adapter:
+        configure(cluster, {"disks.1": TWO, "log.dirs.1": "/x/a/,/x/b"}, {})
+        poll = adapter.rules(contract=10)
+        expect("the advice", [disk.get("ignoresCordon") for disk in poll["disks"]["list"]], [advice("/x/a/"), None])
+        expect("an open broker", poll.get("cordoned"), None)
+        configure(cluster, {"disks.1": TWO}, {"cordon.1": "*"})
+        poll = adapter.rules(contract=10)
+        expect("the advice for tidy paths", [disk.get("ignoresCordon") for disk in poll["disks"]["list"]], [None, None])
+        expect("a cordoned broker", (poll["drained"], poll["cordoned"]), (True, True))
+
+
+def measures_tiered_replicas(folder: Path, cluster: Cluster) -> None:
+    """a replica in the ISR that has only the newest segments is reported with its own size"""
+    first, second, third = cluster[ORDERS].replicas
+    with started(folder, cluster) as adapter:
+        sizes: dict[str, object] = {f"size.orders.{first}": 50_000_000, f"size.orders.{second}": 49_000_000, f"size.orders.{third}": 800_000}
+        configure(cluster, sizes, {})
+        for _ in ("the first poll", "one that keeps the sizes"):
+            groups = adapter.ask({"do": "standalone", "contract": 10, "step": "poll"})["groups"]
+            orders = next(group for group in groups if (group["key"][0], group["partition"]) == ORDERS)
+            expect("the sizes", (orders["bytes"], orders["sizes"]), (50_000_000, {str(third): 800_000}))
+
+
 def reads_back_uncordons(folder: Path, cluster: Cluster) -> None:
     """an uncordon is refused if the broker goes on enforcing the cordon"""
     command = Command(folder)
@@ -147,5 +172,5 @@ def reads_back_rates(folder: Path, cluster: Cluster) -> None:
 
 
 TESTS = [
-    reads_back_cordons, reads_back_uncordons, opens_a_whole_broker, sees_cordons_after_a_restart, renews_cordons, overrides_static_rates,
-    reads_back_rates]
+    reads_back_cordons, polls_tell_of_ignored_cordons, measures_tiered_replicas, reads_back_uncordons, opens_a_whole_broker,
+    sees_cordons_after_a_restart, renews_cordons, overrides_static_rates, reads_back_rates]

@@ -54,7 +54,11 @@ final class DiskReport {
         Map<String, String> marks = contract < 10 ? Map.of()
             : metadataLogs.computeIfAbsent(broker, any -> new MetadataLog(connection.clusterId(), broker)).marks(layout, settings);
         List<Object> list = new ArrayList<>();
-        layout.paths.forEach(path -> list.add(disk(path, volumes, marks.get(path), contract < 10 ? null : device(broker, path, layout))));
+        for (String path : layout.paths) {
+            Map<String, Object> disk = disk(path, volumes, marks.get(path), contract < 10 ? null : device(broker, path, layout));
+            if (contract >= 10 && volumes.ignoresCordon(path)) disk.put("ignoresCordon", volumes.cordons().advice(broker, path));
+            list.add(disk);
+        }
         List<Object> moves = new ArrayList<>();
         layout.future.forEach((partition, index) -> moves.add(Json.object(
             "key", List.of(partition.topic()), "partition", partition.partition(), "to", index,
@@ -75,7 +79,7 @@ final class DiskReport {
         return devices.of(connection.clusterId(), broker, path, directory.totalBytes().getAsLong()).orElse(null);
     }
 
-    private static Object disk(String path, Volumes volumes, String metadata, Long device) {
+    private static Map<String, Object> disk(String path, Volumes volumes, String metadata, Long device) {
         LogDirDescription directory = volumes.layout().directories.get(path);
         boolean hasFailed = directory.error() != null;
         Map<String, Object> disk = Json.object(

@@ -16,6 +16,8 @@ final class Group {
      * the new replica then seems to be out of sync.
      */
     static final long METADATA_LAG = TimeUnit.SECONDS.toNanos(2), LONGEST_METADATA_LAG = TimeUnit.SECONDS.toNanos(30);
+    /** Replicas are measured at different times, so smaller differences in bytes mean nothing. */
+    private static final long LEAST_DIFFERENCE = 1 << 20;
 
     final TopicPartition partition;
     private final TopicPartitionInfo info;
@@ -37,6 +39,8 @@ final class Group {
     List<Integer> failed = List.of();
     /** The index of each member's log directory, as far as it is reported. */
     private Map<String, Object> disks = Map.of();
+    /** The sizes of the whole replicas that are much smaller than `bytes`. */
+    Map<String, Object> sizes = Map.of();
     /** Whether the agent reads the order of the replicas. */
     boolean showsOrder;
     private Json.Text text;
@@ -82,6 +86,13 @@ final class Group {
         disks.put(Integer.toString(broker), disk);
     }
 
+    /** Notes the size of a replica in the ISR. With tiered storage, it may lack the old segments that the others still have. */
+    void measure(int broker, long size) {
+        if (bytes - size <= Math.max(bytes / 4, LEAST_DIFFERENCE)) return;
+        if (sizes.isEmpty()) sizes = Json.object();
+        sizes.put(Integer.toString(broker), size);
+    }
+
     /** The keys that name it. */
     Map<String, Object> name() { return Json.object("key", List.of(partition.topic()), "partition", partition.partition()); }
 
@@ -92,7 +103,7 @@ final class Group {
     boolean isLike(Group other) {
         return other != null && failed.equals(other.failed) && isMoving == other.isMoving
             && Objects.equals(info.leader(), other.info.leader()) && replicas.equals(other.replicas) && goal.equals(other.goal)
-            && wants == other.wants && showsOrder == other.showsOrder && disks.equals(other.disks)
+            && wants == other.wants && showsOrder == other.showsOrder && disks.equals(other.disks) && sizes.equals(other.sizes)
             && lags.equals(other.lags) && Objects.equals(bytes, other.bytes) && Objects.equals(written, other.written)
             && Objects.equals(stored, other.stored) && Objects.equals(needs, other.needs) && copyStopsWrites == other.copyStopsWrites;
     }
@@ -114,6 +125,7 @@ final class Group {
         if (copyStopsWrites) group.put("copyStopsWrites", true);
         if (!failed.isEmpty()) group.put("failed", Looks.names(failed));
         if (!disks.isEmpty()) group.put("disks", disks);
+        if (!sizes.isEmpty()) group.put("sizes", sizes);
         text = new Json.Text(group);
         return text;
     }

@@ -396,8 +396,11 @@ final class Overview {
         // The logs that were read last may be those of its former replicas.
         boolean keepsSize = earlier != null && (group.bytes == null || !renewsSizes && !isUnsettled && whole.containsAll(replicas));
         if (keepsSize && earlier.bytes != null) group.bytes = earlier.bytes;
+        if (keepsSize) group.sizes = earlier.sizes;
         for (int place = 0; place < sizes.length; place++) {
             Integer replica = replicas.get(place);
+            boolean isMeasured = logs.getOrDefault(replica, Map.of()).containsKey(partition);
+            if (contract >= 10 && !keepsSize && isMeasured && whole.contains(replica)) group.measure(replica, sizes[place]);
             long missing = Math.max(1, (group.bytes == null ? 0 : group.bytes) - sizes[place]);
             Long lag = whole.contains(replica) ? probe.lag(partition, replica) : missing;
             group.lags.add(alive.contains(replica) ? lag : null);

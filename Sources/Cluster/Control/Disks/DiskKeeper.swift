@@ -196,6 +196,7 @@ struct DiskKeeper: Codable {
         }
         let unthrottled: String? = layout.report.unthrottled.map { "moves between disks are not throttled: \($0)" }
         let hazard: String? = layout.report.hazard.map { "the disks are uneven, and stay so: \($0)" }
-        facts.problem = mover.problem ?? obstacle ?? (left.moves > 0 ? unthrottled : isUneven ? hazard : nil)
+        let risk = layout.cordonFault ?? (left.moves > 0 ? unthrottled : isUneven ? hazard : nil)
+        facts.problem = mover.problem ?? obstacle ?? risk
     }
 }

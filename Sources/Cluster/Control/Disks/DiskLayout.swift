@@ -100,9 +100,10 @@ struct DiskLayout {
     private mutating func add(_ member: Look.Member, of group: Look.Group) {
         guard !group.failed.contains(node) else { return lost.append(group.partition) }
         guard let disk = member.disk.map(Int.init), disk < report.list.count else { return }
+        let bytes = group.bytes(of: member)
         replicas.append(
             Replica(
-                partition: group.partition, bytes: group.bytes, missing: min(member.lag ?? 0, group.bytes), disk: disk,
+                partition: group.partition, bytes: bytes, missing: min(member.lag ?? 0, bytes), disk: disk,
                 isLeaving: group.becomes?.contains(node) == false,
                 isArriving: group.becomes?.contains(node) == true && member.lag ?? 0 > 0))
     }
@@ -170,6 +171,12 @@ struct DiskLayout {
     /// The whole sizes of the replicas that Muster knows. Like ``disks``, it includes what the running copies still bring.
     func heldBytes(in table: ReplicaTable) -> UInt64 {
         replicas.reduce(0) { table.row(of: $1.partition) == nil ? $0 : min($0 + min($1.bytes, 1 << 53), 1 << 62) }
+    }
+
+    /// What to do about the first disk that is meant to get no new replicas, and may get some.
+    var cordonFault: String? {
+        zip(disks, report.list).first { ($0.state == .draining || $0.state == .cordoned) && $1.cordonFault != nil }?
+            .1.cordonFault
     }
 
     func disk(at path: String) -> Int? { disks.firstIndex { $0.path == path } }

@@ -14,6 +14,8 @@ package struct BrokerDisks: Hashable, Codable, Sendable {
         package var metadata: DiskUse.Metadata?
         /// Equal for directories on one file system; nil if the adapter cannot see it.
         package var device: UInt64?
+        /// What to do, if a cordon of this disk has no effect or would have none.
+        package var cordonFault: String?
 
         package init(path: String, capacity: UInt64, free: UInt64) {
             (self.path, self.capacity, self.free) = (path, capacity, free)

@@ -34,7 +34,7 @@ extension DiskFacts {
     private static let mostEvicted: Int = 8
     /// More do not fit into a node's attributes.
     private static let mostListed: Int = 128
-    private static let longestProblem: Int = 160
+    private static let longestProblem: Int = 250
     private static let steps: UInt64 = 1 << 16
 
     private static func text(_ numbers: [UInt64?]) -> String {

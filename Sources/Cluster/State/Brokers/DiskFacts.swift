@@ -26,7 +26,7 @@ package struct DiskFacts: Hashable, Codable, Sendable {
     /// The moves that are left, and their bytes.
     package var moves: UInt64 = 0
     package var bytes: UInt64 = 0
-    /// Why moves have failed or cannot start; nil if nothing is known against them.
+    /// Why moves have failed or cannot start, or why a cordon has no effect; nil if nothing is known against them.
     package var problem: String?
     /// Replicas that have to leave a disk, and can only go to other nodes.
     var evicted: [PartitionID] = []

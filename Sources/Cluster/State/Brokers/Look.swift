@@ -58,6 +58,9 @@ package struct Look: Hashable, Codable, Sendable {
         }
 
         func member(_ name: String) -> Member? { members.first { $0.name == name } }
+
+        /// The size of a member's whole replica.
+        package func bytes(of member: Member) -> UInt64 { min(bytes, member.bytes ?? bytes) }
     }
 
     /// One member of a group.
@@ -67,8 +70,11 @@ package struct Look: Hashable, Codable, Sendable {
         package var lag: UInt64?
         /// The disk that has its replica, as an index of that broker's ``BrokerDisks/list``; nil if that is not known.
         package var disk: UInt8?
+        /// The size of its replica, if that is whole and yet smaller than the group's, as with tiered storage.
+        var bytes: UInt64?
 
-        package init(name: String, lag: UInt64?, disk: UInt8? = nil) {
+        package init(name: String, lag: UInt64?, disk: UInt8? = nil, bytes: UInt64? = nil) {
+            self.bytes = bytes
             self.name = name
             self.lag = lag
             self.disk = disk

@@ -72,6 +72,9 @@ struct DiskOption: ParsableArguments {
         }
         let id = try await client.members().first { $0.name == name && $0.state == .alive }?.broker
         let (steps, failure) = Self.result(of: disks, broker: id ?? "ID", node: name)
+        for warning in try await client.status().warnings where warning.isAboutDisks(of: name) {
+            Terminal.say("warning: \(warning.text)")
+        }
         Terminal.say(steps)
         if let failure { throw CommandFailure(failure, status: Exit.refused) }
     }
@@ -121,5 +124,11 @@ struct DiskOption: ParsableArguments {
         change.uncordons = paths
         if let refusal = try driver.change(change) { throw StandaloneDriver.Failure.refused([refusal]) }
         for path in paths { report.note("\(path) on broker \(broker.name) takes replicas again") }
+    }
+}
+
+extension ReasonRecord {
+    fileprivate func isAboutDisks(of node: String) -> Bool {
+        rule == "disk-moves-fail" && text.hasPrefix("on \(node), ")
     }
 }
