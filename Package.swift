@@ -183,7 +183,7 @@ let package = Package(
             "MusterCLITests",
             [
                 "MusterCLI", "MusterAPI", "Cluster", "PacketSecurity", "Placement", "PlacementFiles",
-                "Sidecar", "SidecarConfiguration", "Simulator",
+                "Sidecar", "SidecarConfiguration", "Simulator", "SWIM",
             ]),
         test("InputDiagnosticsTests", ["InputDiagnostics", yams]),
         test("NATSAdapterTests", ["NATSAdapter"]),

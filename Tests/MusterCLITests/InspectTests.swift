@@ -3,6 +3,7 @@ import Cluster
 import Foundation
 import Placement
 import PlacementFiles
+import SWIM
 import Sidecar
 import TestSupport
 import Testing

@@ -22,6 +22,8 @@ struct InspectedCluster {
         var host: String?
         /// They are not among its rules, because the plan's files leave the choice of a disk to the broker.
         var disks: InspectedDisks?
+        /// What its agent would report.
+        var complaints: [BrokerComplaint.Kind] = []
 
         /// Whether it runs, and can hold replicas.
         var holdsReplicas: Bool { state == .up || state == .drained }
@@ -119,8 +121,11 @@ struct InspectedCluster {
             }
             var rules: BrokerRules = node.disks == nil ? node.rules : node.rules.with(node.disks)
             let disks: InspectedDisks? = rules.disks.map(InspectedDisks.init)
+            let complaints = look.complaints(in: rules, of: name).map(\.kind)
             (rules.disks, rules.room) = (nil, rooms[name] ?? rules.room)
-            return Node(name: name, state: node.isDrained ? .drained : .up, rules: rules, host: node.host, disks: disks)
+            return Node(
+                name: name, state: node.isDrained ? .drained : .up, rules: rules, host: node.host, disks: disks,
+                complaints: complaints)
         }
         return nodes.sorted { first, second in
             let (one, other) = (first.rules.rack, second.rules.rack)

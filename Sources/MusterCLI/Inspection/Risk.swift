@@ -40,6 +40,9 @@ struct Risk: Encodable, Equatable {
         case throttled
         case otherLeader = "other-leader"
 
+        /// The complaint that raises it, and that fails `muster health`; nil if it is none of a node's.
+        var complaint: BrokerComplaint.Kind? { [.alarm: .alarm, .diskFull: .fullDisk, .failedDisk: .failedDisk][self] }
+
         var severity: Severity {
             switch self {
             case .quorumDown, .noLeader, .writesStopped, .alarm, .diskFull, .failedDisk, .throttlePaused: .critical
@@ -137,13 +140,14 @@ struct Risk: Encodable, Equatable {
     /// The worst thing that is wrong with a group's members.
     private static func fault(of group: InspectedCluster.Group, among nodes: Int) -> Rule? {
         var standing = group.standing
-        guard standing.takesWrites else {
-            return group.isQuorum ? .quorumDown : standing.isLed ? .writesStopped : .noLeader
-        }
         if !group.isQuorum { standing.replicationFactor = min(standing.replicationFactor, nodes) }
-        if standing.reached < standing.replicationFactor { return .missingReplicas }
+        return switch standing.lack {
+        case .leader?: group.isQuorum ? .quorumDown : .noLeader
+        case .majority?, .minimum?: group.isQuorum ? .quorumDown : .writesStopped
         // During a move the new replicas are behind, and the old ones stand in for them.
-        return standing.isUnderReplicated ? .behind : nil
+        case .replicas?: standing.reached < standing.replicationFactor ? .missingReplicas : .behind
+        case nil: nil
+        }
     }
 
     // MARK: - Nodes
@@ -151,7 +155,8 @@ struct Risk: Encodable, Equatable {
     private static func ofNodes(in cluster: InspectedCluster) -> [Risk] {
         var risks: [Risk] = []
         func add(_ rule: Rule, _ fault: String, _ advice: String, _ detail: (InspectedCluster.Node) -> String?) {
-            let found = cluster.nodes.compactMap { node in detail(node).map { (name: node.name, detail: $0) } }
+            let concerned = cluster.nodes.filter { node in rule.complaint.map(node.complaints.contains) ?? true }
+            let found = concerned.compactMap { node in detail(node).map { (name: node.name, detail: $0) } }
             guard !found.isEmpty else { return }
             let names = found.map { $0.detail.isEmpty ? $0.name : "\($0.name) (\($0.detail))" }
             let subject = (found.count == 1 ? "node " : "nodes ") + names.listed(most: 5)

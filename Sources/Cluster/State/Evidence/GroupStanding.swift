@@ -24,6 +24,16 @@ package enum GroupPhase: Codable, Sendable {
     case comingOrGoing
 }
 
+/// What a group lacks, the worst first.
+package enum GroupLack: Sendable {
+    case leader
+    case majority
+    /// It has its leader and its majority, and fewer replicas in sync than its broker's minimum.
+    case minimum
+    /// It still takes writes.
+    case replicas
+}
+
 /// How one group is, whether Muster moves it, watches it or only inspects it.
 ///
 /// Health, stops, the check before a change, the pace of copies and `muster inspect` all ask this value. `Node` is a
@@ -82,6 +92,13 @@ package struct GroupStanding<Node: Equatable> {
     /// Whether enough voters are in sync to change the group.
     package var canDecide: Bool { inSync >= neededToDecide }
     package var takesWrites: Bool { isLed && spareReplicas >= 0 }
+
+    /// The worst that it lacks, for health and for `muster inspect`; nil if it lacks nothing.
+    package var lack: GroupLack? {
+        guard isLed else { return .leader }
+        guard takesWrites else { return canDecide ? .minimum : .majority }
+        return isUnderReplicated ? .replicas : nil
+    }
 
     /// Whether it lacks a replica and cannot bear another failure.
     package var isAtRisk: Bool { isUnderReplicated && spareReplicas <= 0 }

@@ -69,17 +69,18 @@ package struct PartitionTally {
     }
 
     private mutating func count(_ group: GroupStanding<MemberID>) {
+        guard let lack = group.lack else { return }
         if group.isUnderReplicated {
             underReplicated += 1
             for voter in group.voters where voter.condition == .catchingUp { lagging.insert(voter.node) }
         }
-        if !group.isLed {
+        if lack == .leader {
             leaderless += 1
             if group.leader.flatMap({ group[$0] }) == .unknown { leaderUnknown += 1 }
         }
-        guard !group.takesWrites else { return }
+        guard lack != .replicas else { return }
         unavailable += 1
-        if group.isLed, group.canDecide { belowMinimum += 1 }
+        if lack == .minimum { belowMinimum += 1 }
         if group.reached == 0 {
             if !group.voters.isEmpty { withoutReplica += 1 }
         } else if group.reached < group.neededToDecide {
