@@ -233,7 +233,7 @@ CHECKS = [
     Check("ci", (".",), ".ci/run", idle=f"{AS_IN_CI} make build-tests", requires=(NAMESPACES,), clone="ci"),
     Check(
         "same-results", (SIMULATOR, SCENARIOS), uses=("package",), clone="ci", idle=f"""{AS_IN_CI} make build-tests
-        for scenario in fault-swarm security/sealed-replay operations/orders-amid-faults; do
+        for scenario in fault-swarm security/sealed-replay operations/state/orders-amid-faults; do
             .build/debug/muster sim verify Simulations/$scenario.yaml --seed 7 --hashes "$OUT/hashes"
             {MUSTER} sim verify Simulations/$scenario.yaml --seed 7 --compare "$OUT/hashes"
         done"""),
