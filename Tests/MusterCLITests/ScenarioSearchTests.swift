@@ -50,6 +50,11 @@ import Testing
             ])
     }
 
+    @Test(arguments: ["a/deep.yaml", "Simulations/a/deep.yaml"])
+    func aFormerPathInTheLibraryIsFoundFromAnywhere(word: String) throws {
+        #expect(try search.file(word) == "\(root)/a/1/2/deep.yaml")
+    }
+
     @Test func aFileThatExistsComesFirst() throws {
         for word in ["\(root)/z.yaml", "\(root)/README.md", "-"] { #expect(try search.file(word) == word) }
     }

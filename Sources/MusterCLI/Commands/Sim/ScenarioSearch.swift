@@ -67,7 +67,7 @@ struct ScenarioSearch {
         if word == "-" || word.isEmpty || Files.exists(word) { return word }
         let name = ScenarioSearch.name(of: word)
         let hasFolder = word.contains("/")
-        let folder = hasFolder ? Files.parent(of: word) : library
+        let folder = hasFolder ? path(Files.parent(of: word)) : library
         let candidates = (try? ScenarioSearch.files(in: folder, depth: ScenarioSearch.nameDepth)) ?? []
         let matches = candidates.filter { ScenarioSearch.name(of: $0) == name }
         if matches.count == 1 { return matches[0] }
