@@ -72,7 +72,7 @@ extension InspectedCluster {
         let hasSizes = file.partitions.contains { $0.bytes > 0 }
         for node in nodes where node.state != .quorumOnly {
             var planned = Placement.Node(
-                id: node.name, domain: node.rules.rack.map { [$0] } ?? [], state: node.plannedState)
+                id: node.name, domain: node.rules.rack.map { [$0] } ?? [], state: node.plannedState(with: kind))
             // No node is above its capacity, so nothing moves only because a disk is full.
             if hasSizes, let spare = node.spare {
                 planned.capacity = min(held[node.name] ?? 0, BrokerContract.largestNumber - spare) + spare
@@ -128,10 +128,10 @@ extension InspectedCluster.Node {
     /// Whether it runs, and its broker's state forbids new replicas.
     var isClosed: Bool { state == .up && (!rules.alarms.isEmpty || !rules.failedDisks.isEmpty || spare == 0) }
 
-    fileprivate var plannedState: Placement.Node.State {
+    fileprivate func plannedState(with kind: BrokerKind?) -> Placement.Node.State {
         switch state {
         case .down, .quorumOnly: .dead
-        case .drained: .maintenance
+        case .drained: kind == .kafka ? .cordoned : .maintenance
         case .up: isClosed ? .cordoned : .up
         }
     }

@@ -15,7 +15,8 @@ extension Coordinator {
     private func isCalm(on basis: PlanBasis) -> Bool {
         mayPropose(on: basis) && target.isReached && !isMissingReplicas && situation.dueFailbacks.isEmpty
             && situation.roster.entries.allSatisfy { entry in
-                !situation.isNamed(entry.id) || entry.standing.isSpeaking && !entry.isSteppingAside
+                !situation.isNamed(entry.id)
+                    || entry.standing.isSpeaking && !entry.isSteppingAside && !entry.isUnlistable
             }
     }
 

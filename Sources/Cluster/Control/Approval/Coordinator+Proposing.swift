@@ -45,7 +45,7 @@ extension Coordinator {
         var words = configuration.balancing
         for entry in situation.roster.entries where !entry.isRemoved && !situation.isGivenUp(entry) {
             guard let attributes = entry.attributes, entry.isPresent || situation.isNamed(entry.id) else { continue }
-            let isOrdered = situation.directives.active(.node(entry.name)) != nil
+            let isOrdered = situation.directives.active(.node(entry.name)) != nil || entry.isCordonedInBroker
             words += [entry.name, "\(attributes.weight)", "\(isOrdered)"] + attributes.domain
         }
         return words.reduce(0) { RandomGenerator.mix($0 ^ $1.digest) }

@@ -164,7 +164,10 @@ package struct OperationTrial: Sendable {
         let repair = planner.target.goals.first.map {
             "\($0.partition) needs a repair first: drain or remove the broker that has lost its replica"
         }
+        let cordon = cluster.members.first { $0.isCordonedInBroker && planner.situation.isNamed($0.id) }.map {
+            CordonedMembers.text(about: $0.name, keeping: "its partitions")
+        }
         let unrest = planner.isCalm ? nil : "partitions are under-replicated, or a broker is slow: see 'muster inspect'"
-        return (planner.unplaced.inputError ?? repair ?? unrest).map(ObjectionCode.cannotPlan.reason)
+        return (planner.unplaced.inputError ?? repair ?? cordon ?? unrest).map(ObjectionCode.cannotPlan.reason)
     }
 }

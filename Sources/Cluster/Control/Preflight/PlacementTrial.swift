@@ -295,10 +295,10 @@ struct CordonedMembers {
         partitions.append(partition)
     }
 
-    var text: String? {
-        guard let name else { return nil }
-        return
-            "broker \(name) is cordoned, so Kafka refuses to reassign \(partitions.summary): lift the cordon with "
-            + "'muster uncordon \(ShellWord.quoted(name))', which clears its cordoned.log.dirs"
+    var text: String? { name.map { Self.text(about: $0, keeping: partitions.summary) } }
+
+    static func text(about name: String, keeping partitions: String) -> String {
+        "broker \(name) is cordoned, so Kafka refuses to reassign \(partitions): lift the cordon with "
+            + "'muster uncordon \(ShellWord.quoted(name))', and with --bootstrap-server if there are no agents"
     }
 }

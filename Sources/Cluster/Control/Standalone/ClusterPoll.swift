@@ -5,7 +5,7 @@ package struct ClusterPoll: Sendable {
         package var name: String
         /// What it says of itself; nil if it is down.
         package var rules: BrokerRules?
-        /// Whether Kafka has cordoned all of its disks.
+        /// With Kafka: whether all of its disks are cordoned.
         package var isDrained: Bool
         /// The rack that it had, if it is down and the others still know that.
         package var lastRack: String?

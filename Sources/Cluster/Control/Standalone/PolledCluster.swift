@@ -180,6 +180,8 @@ struct PolledCluster {
 
     /// Gives each running broker the attributes that its agent would publish.
     private mutating func describe(_ listed: [ClusterPoll.Broker?], at now: Instant) {
+        // Of the brokers that have an overview, only Kafka has no votes, and only it leads while it is drained.
+        let hasCordons = look.groups.first.map { $0.voting == .none } ?? true
         var held: [UInt64] = nodes.map { _ in 0 }
         for row in table.rows {
             for index in row.holders.indices {
@@ -205,7 +207,9 @@ struct PolledCluster {
             attributes.facts.throttles = look.heading.throttles
             attributes.facts.disks = disks ?? known
             attributes.troubles.complaints = look.complaints(in: rules, of: broker.name)
-            (attributes.isBrokerDrained, attributes.isBrokerCordoned) = (broker.isDrained, broker.isDrained)
+            (attributes.isBrokerDrained, attributes.isBrokerCordoned) = (
+                broker.isDrained, broker.isDrained && hasCordons
+            )
             if look.heading.late?.contains(broker.name) == true {
                 attributes.troubles.complaints.append(BrokerComplaint(.overduePoll, text: "its time limit"))
             }

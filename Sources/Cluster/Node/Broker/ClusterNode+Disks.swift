@@ -96,7 +96,12 @@ extension ClusterNode {
     }
 
     /// Whether a member's broker keeps new replicas off itself by a setting, which its agent can remove.
-    func hasBrokerCordon(_ id: MemberID) -> Bool { replication.state.attributes(of: id)?.isBrokerCordoned ?? false }
+    func hasBrokerCordon(_ id: MemberID) -> Bool {
+        guard let attributes = replication.state.attributes(of: id) else { return false }
+        guard attributes.protocolVersion ?? 0 < ProtocolVersion.acceptance else { return attributes.isBrokerCordoned }
+        // 0.8.0 does not tell a cordon from maintenance.
+        return attributes.isBrokerDrained && replication.state.partitions.voting == .none
+    }
 
     /// The request that lifts the cordon of the whole broker, if that is ordered and due.
     mutating func takeUncordon(at now: Instant) -> DiskChange? {

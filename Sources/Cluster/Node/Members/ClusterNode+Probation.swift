@@ -20,7 +20,8 @@ extension ClusterNode {
             sample.isDead = member.state == .dead && observer.voterObservations.deadSince(member.id) != nil
             let attributes: NodeAttributes? = state.attributes(of: member.id)
             sample.isExcused =
-                attributes?.stopping != nil || attributes?.isBrokerDrained == true
+                attributes?.stopping != nil
+                || attributes?.isBrokerDrained == true && attributes?.isBrokerCordoned == false
                 || orders.directives.maintenanceEnd(of: member.name, at: now) != nil
             sample.isReceiving =
                 sample.standing.isSlow
