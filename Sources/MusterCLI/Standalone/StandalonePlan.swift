@@ -40,12 +40,15 @@ struct StandalonePlan: Encodable {
         for group in run.look.groups {
             let (move, rate): (Move?, UInt64?) = (moves[group.partition], traffic[group.partition])
             let members: [String] = group.members.map(\.name)
+            func bytes(on name: String) -> UInt64 {
+                group.members.first { $0.name == name }.map(group.bytes(of:)) ?? group.bytes
+            }
             for name in members {
-                now[name, default: .init()].add(bytes: group.bytes, traffic: rate, leads: name == group.leader)
+                now[name, default: .init()].add(bytes: bytes(on: name), traffic: rate, leads: name == group.leader)
             }
             let leader: String? = move?.leaderAfter ?? group.becomes?.first ?? group.leader
             for name in Set(group.becomes ?? members).subtracting(move?.remove ?? []).union(move?.add ?? []) {
-                planned[name, default: .init()].add(bytes: group.bytes, traffic: rate, leads: name == leader)
+                planned[name, default: .init()].add(bytes: bytes(on: name), traffic: rate, leads: name == leader)
             }
         }
         brokers = run.brokers.sorted { $0.name.isNaturallyBefore($1.name) }.map { name, rack in

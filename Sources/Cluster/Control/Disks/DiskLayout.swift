@@ -25,6 +25,8 @@ struct DiskLayout {
     private(set) var disks: [DiskUse] = []
     /// By disk: the open disk on the same file system, or else itself.
     private(set) var volumes: [Int] = []
+    /// The replicas that are smaller than their partitions count for, with the difference in bytes.
+    private var shortfalls: [(partition: PartitionID, bytes: UInt64)] = []
     /// By disk: the used bytes that belong to no replica.
     private(set) var unlisted: [UInt64] = []
     /// Whether a failed disk is being drained.
@@ -101,6 +103,7 @@ struct DiskLayout {
         guard !group.failed.contains(node) else { return lost.append(group.partition) }
         guard let disk = member.disk.map(Int.init), disk < report.list.count else { return }
         let bytes = group.bytes(of: member)
+        if bytes < group.bytes { shortfalls.append((group.partition, group.bytes - bytes)) }
         replicas.append(
             Replica(
                 partition: group.partition, bytes: bytes, missing: min(member.lag ?? 0, bytes), disk: disk,
@@ -168,9 +171,12 @@ struct DiskLayout {
             .sorted()
     }
 
-    /// The whole sizes of the replicas that Muster knows. Like ``disks``, it includes what the running copies still bring.
+    /// The whole sizes of the partitions that Muster knows, as the planner counts them. Like ``disks``, it includes what
+    /// the running copies still bring.
     func heldBytes(in table: ReplicaTable) -> UInt64 {
-        replicas.reduce(0) { table.row(of: $1.partition) == nil ? $0 : min($0 + min($1.bytes, 1 << 53), 1 << 62) }
+        (replicas.map { (partition: $0.partition, bytes: $0.bytes) } + shortfalls).reduce(0) {
+            table.row(of: $1.partition) == nil ? $0 : min($0 + min($1.bytes, 1 << 53), 1 << 62)
+        }
     }
 
     /// What to do about the first disk that is meant to get no new replicas, and may get some.

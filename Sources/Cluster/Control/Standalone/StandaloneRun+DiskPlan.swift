@@ -115,8 +115,9 @@ extension StandaloneRun {
             for name in entry.disks {
                 let source: String? = disk(of: entry.partition, on: name.node)
                 guard source != name.path, let group = look.group(of: entry.partition) else { continue }
+                let bytes = group.member(name.node).map(group.bytes(of:)) ?? group.bytes
                 wanted[name.node, default: []].append(
-                    DiskMove(partition: entry.partition, source: source, target: name.path, bytes: group.bytes))
+                    DiskMove(partition: entry.partition, source: source, target: name.path, bytes: bytes))
             }
         }
         for layout in cluster.layouts {
