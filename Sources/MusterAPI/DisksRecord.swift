@@ -34,6 +34,8 @@ public struct DisksRecord: Hashable, Codable, Sendable {
     public var moves: UInt64
     /// The bytes of these moves.
     public var bytes: UInt64
+    /// Why such moves fail, or why the cordon of a disk has no effect; nil if nothing is known against them.
+    public var problem: String?
 
     /// Creates a record.
     public init(list: [Disk], work: String, moves: UInt64, bytes: UInt64) {

@@ -25,6 +25,7 @@ extension ResizeRecord {
 extension DisksRecord {
     init(_ facts: DiskFacts) {
         self.init(list: facts.list.map(Disk.init), work: facts.work.rawValue, moves: facts.moves, bytes: facts.bytes)
+        problem = facts.problem
     }
 }
 

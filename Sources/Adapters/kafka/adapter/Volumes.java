@@ -64,10 +64,8 @@ final class Volumes {
     /** The cordoned directories that the broker treats as open. */
     List<String> ignoredCordons() { return cordons(path -> !isFlagged(cordoned.get(path)).orElse(!cordons.isMisspelled(path))); }
 
-    /** Whether the broker has cordons, and ignores that of a working directory, or would. */
-    boolean ignoresCordon(String path) {
-        return ignoredCordons().contains(path) || cordons.config != null && open.containsKey(path) && cordons.isMisspelled(path);
-    }
+    /** Whether the broker has cordons, and none of them can have an effect on this directory. */
+    boolean ignoresCordon(String path) { return cordons.config != null && !failed.contains(path) && cordons.isMisspelled(path); }
 
     /** Whether the broker ignores a cordon that it could enforce, as it does after a restart. */
     boolean hasLapsedCordon() { return !ignoredCordons().stream().allMatch(cordons::isMisspelled); }

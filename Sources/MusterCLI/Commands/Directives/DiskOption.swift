@@ -70,11 +70,9 @@ struct DiskOption: ParsableArguments {
             return isJSON
                 ? () : Terminal.say("the drain of \(list) on \(name) has begun; add --wait for the next steps")
         }
-        let id = try await client.members().first { $0.name == name && $0.state == .alive }?.broker
-        let (steps, failure) = Self.result(of: disks, broker: id ?? "ID", node: name)
-        for warning in try await client.status().warnings where warning.isAboutDisks(of: name) {
-            Terminal.say("warning: \(warning.text)")
-        }
+        let member = try await client.members().first { $0.name == name && $0.state == .alive }
+        let (steps, failure) = Self.result(of: disks, broker: member?.broker ?? "ID", node: name)
+        if let problem = member?.disks?.problem { Terminal.say("warning: \(problem)") }
         Terminal.say(steps)
         if let failure { throw CommandFailure(failure, status: Exit.refused) }
     }
@@ -124,11 +122,5 @@ struct DiskOption: ParsableArguments {
         change.uncordons = paths
         if let refusal = try driver.change(change) { throw StandaloneDriver.Failure.refused([refusal]) }
         for path in paths { report.note("\(path) on broker \(broker.name) takes replicas again") }
-    }
-}
-
-extension ReasonRecord {
-    fileprivate func isAboutDisks(of node: String) -> Bool {
-        rule == "disk-moves-fail" && text.hasPrefix("on \(node), ")
     }
 }
