@@ -163,7 +163,7 @@ import Testing
         let facts = [1: room(free: 10)]
         #expect(try risks(inspect(nodes("abc", facts), [group("t", "1 2 3")])).contains("disk-full 1"))
         let reserved = group("t", "1 2 3", ["reserves": 990])
-        #expect(try !risks(inspect(nodes("abc", facts), [reserved])).contains("disk-full 1"))
+        #expect(try risks(inspect(nodes("abc", facts), [reserved])) == ["disk-filling 1"])
     }
 
     @Test(arguments: 1...200 as ClosedRange<UInt64>) func healthFailsExactlyForTheRisksOfThePresent(seed: UInt64) throws

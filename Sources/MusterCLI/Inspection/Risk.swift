@@ -178,9 +178,10 @@ struct Risk: Encodable, Equatable {
             $0.rules.alarms.isEmpty ? nil : $0.rules.alarms.listed(most: 3)
         }
         add(.diskFull, "disks are \(Int(full * 100)) % full or more", "Free space now", fullness(\.isNearlyFull))
-        add(
-            .diskFilling, "disks are \(Int(filling * 100)) % full or more", "Add space",
-            fullness { !$0.isNearlyFull && $0.usedShare ?? 0 >= filling })
+        add(.diskFilling, "disks are \(Int(filling * 100)) % full or more", "Add space") { node in
+            let isReportedFull = node.complaints.contains(.fullDisk)
+            return fullness { !(isReportedFull && $0.isNearlyFull) && $0.usedShare ?? 0 >= filling }(node)
+        }
         let canRebuild: Bool = cluster.nodes.contains { $0.disks?.list.contains { $0.state == "failed" } ?? false }
         let rebuild: String = canRebuild ? ". 'muster drain NODE --disk PATH' rebuilds their replicas" : ""
         add(.failedDisk, "disks have failed", "Replace them, and restart the broker" + rebuild) { node in
