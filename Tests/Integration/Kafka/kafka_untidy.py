@@ -152,6 +152,16 @@ def overrides_static_rates(folder: Path, cluster: Cluster) -> None:
     command.adapter.end()
 
 
+def knows_its_rate_while_the_broker_applies_it(folder: Path, cluster: Cluster) -> None:
+    """a broker that reports the rate of its server.properties with the source of Muster's new one has no throttle of another tool"""
+    configure(cluster, {"tornRate": True}, {"staticRate.1": "1024"})
+    with cluster.change():
+        cluster.partitions[ORDERS] = copying()
+    command = Command(folder, rate=10**7)
+    expect("the first throttle", command.throttle(1), {"refusals": [], "notes": []})
+    command.adapter.end()
+
+
 def reads_back_rates(folder: Path, cluster: Cluster) -> None:
     """a rate that the broker does not apply ends a command with --max-rate, and an agent reports that it cannot throttle"""
     configure(cluster, {"deaf.1": True}, {})
@@ -173,4 +183,4 @@ def reads_back_rates(folder: Path, cluster: Cluster) -> None:
 
 TESTS = [
     reads_back_cordons, polls_tell_of_ignored_cordons, measures_tiered_replicas, reads_back_uncordons, opens_a_whole_broker,
-    sees_cordons_after_a_restart, renews_cordons, overrides_static_rates, reads_back_rates]
+    sees_cordons_after_a_restart, renews_cordons, overrides_static_rates, knows_its_rate_while_the_broker_applies_it, reads_back_rates]

@@ -37,9 +37,19 @@ final class BrokerConfigs {
     }
 
     private static Map<ConfigResource, KafkaFuture<Config>> ask(Admin admin, Collection<Integer> brokers) {
-        List<ConfigResource> resources = brokers.stream().map(ThrottleSettings::broker).collect(Collectors.toList());
-        return admin.describeConfigs(resources, new DescribeConfigsOptions().includeSynonyms(true)).values();
+        return describe(admin, brokers.stream().map(ThrottleSettings::broker).collect(Collectors.toList()));
     }
+
+    /** Asks for the configs of brokers and topics. Topics need no synonyms, which would make thousands of them slow. */
+    static Map<ConfigResource, KafkaFuture<Config>> describe(Admin admin, Collection<ConfigResource> resources) {
+        Map<ConfigResource, KafkaFuture<Config>> answers = new HashMap<>();
+        resources.stream().collect(Collectors.groupingBy(each -> each.type() == ConfigResource.Type.BROKER)).forEach((areBrokers, part) ->
+            answers.putAll(admin.describeConfigs(part, new DescribeConfigsOptions().includeSynonyms(areBrokers)).values()));
+        return answers;
+    }
+
+    /** A broker that is applying a change reports the old value with the new source. Only its first synonym is right then. */
+    static String value(ConfigEntry entry) { return entry.synonyms().isEmpty() ? entry.value() : entry.synonyms().get(0).value(); }
 
     /** Null if that source has no value. */
     static String text(Config configs, String name, ConfigSource source) {

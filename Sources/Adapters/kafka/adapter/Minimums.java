@@ -95,7 +95,7 @@ final class Minimums {
         }
         if (due.isEmpty()) return late;
         long deadline = Looks.deadline(Looks.PATIENCE_SECONDS);
-        for (Map.Entry<ConfigResource, KafkaFuture<Config>> answer : admin.describeConfigs(due).values().entrySet()) {
+        for (Map.Entry<ConfigResource, KafkaFuture<Config>> answer : BrokerConfigs.describe(admin, due).entrySet()) {
             try {
                 ConfigEntry entry = entry(answer, deadline);
                 if (entry != null) brokers.put(Integer.valueOf(answer.getKey().name()), new Cached<>(number(entry), GRACE_SECONDS));

@@ -157,7 +157,7 @@ final class Standalone {
         // It may have set more since the first poll.
         Set<ConfigResource> all = overview.topics().stream().map(ThrottleSettings::topic).collect(Collectors.toSet());
         overview.brokers().forEach(broker -> all.add(ThrottleSettings.broker(broker.id())));
-        overview.throttles().take(connection.admin().describeConfigs(all).values(), Looks.deadline(READ_SECONDS));
+        overview.throttles().take(BrokerConfigs.describe(connection.admin(), all), Looks.deadline(READ_SECONDS));
         throttles.adoptAll();
         return overview.throttles().entries().stream().map(entry -> entry.partition).distinct()
             .map(each -> Json.object("topic", each.topic(), "partition", each.partition())).collect(Collectors.toList());

@@ -127,7 +127,7 @@ final class ThrottleRemoval {
             TimeUnit.MILLISECONDS.sleep(PROPAGATION_MILLISECONDS);
             ThrottleSettings settings = new ThrottleSettings();
             Set<ConfigResource> asked = due;
-            Set<ConfigResource> known = settings.take(Retry.getAll(() -> admin.describeConfigs(asked).values(), deadline), deadline);
+            Set<ConfigResource> known = settings.take(Retry.getAll(() -> BrokerConfigs.describe(admin, asked), deadline), deadline);
             if (known.isEmpty()) continue;
             ThrottleSettings.Edits edits = new ThrottleSettings.Edits();
             settings.rates().keySet().forEach(edits::removeRate);

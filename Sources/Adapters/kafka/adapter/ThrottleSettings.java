@@ -132,7 +132,7 @@ final class ThrottleSettings {
         rates.remove(broker);
         foreignRates.remove(broker);
         if (rate == null || !isInForce(rate.source())) return;
-        String value = String.valueOf(rate.value());
+        String value = String.valueOf(BrokerConfigs.value(rate));
         boolean isMarked = value.matches("[0-9]{0,14}" + MARK);
         if (isMarked && rate.source() == ConfigEntry.ConfigSource.DYNAMIC_BROKER_CONFIG) rates.put(broker, Long.valueOf(value));
         else foreignRates.add(broker);
@@ -160,7 +160,7 @@ final class ThrottleSettings {
 
     /** Reads these again. Returns those that Kafka has answered for: only they may be written. */
     Set<ConfigResource> read(Admin admin, Set<ConfigResource> resources) throws InterruptedException {
-        return take(resources.isEmpty() ? Map.of() : admin.describeConfigs(resources).values(), Looks.deadline(Looks.PATIENCE_SECONDS));
+        return take(BrokerConfigs.describe(admin, resources), Looks.deadline(Looks.PATIENCE_SECONDS));
     }
 
     /** Notes the responses that come by the deadline, and returns their brokers and topics. */

@@ -75,7 +75,8 @@ import org.apache.kafka.common.security.JaasConfig;
  * `follower.BROKER` and `follower.TOPIC`, their throttles for followers; `diskSpeed`, the bytes per second at which a broker moves
  * replicas between its disks unless it is throttled; `deleteDelay`, its `log.segment.delete.delay.ms`; `torn.BROKER`, if every other
  * description of its disks by one client omits the future replicas; `tornCordon`, if a broker is still applying a
- * client's change of its cordon when that client next asks for its configs; `log.dirs.BROKER`, `metadata.log.dir.BROKER` and
+ * client's change of its cordon when that client next asks for its configs, and `tornRate` for its rate;
+ * `log.dirs.BROKER`, `metadata.log.dir.BROKER` and
  * `process.roles.BROKER`, as its server.properties spells them; `stale.TOPIC`, as REPLICAS:ISR:COUNT, which a client's first
  * COUNT descriptions of topics show; `deaf.BROKER`, if it applies no change of its configs; `staticFollower.BROKER`, the rate for
  * followers in its server.properties; `endsMoves`, if moves between disks end just before a client's first request to change them;
@@ -105,6 +106,7 @@ final class FileCluster implements Admin {
     private boolean isTorn;
     /** By broker, the cordons before the changes that are being applied. */
     private final Map<String, String> formerCordons = new HashMap<>();
+    private final Map<ConfigResource, ConfigEntry> formerRates = new HashMap<>();
     private final Properties facts = new Properties();
     private final Map<TopicPartition, Partition> partitions = new HashMap<>();
     /** Their lines; null once they have changed. Parsing 100,000 of them for each request would take minutes. */
@@ -424,7 +426,7 @@ final class FileCluster implements Admin {
                 own != null ? own : isTopic ? facts.getProperty("minimum." + brokers.get(0), "1") : "1",
                 isTopic && own != null ? ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG : ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG);
             Map<String, ConfigEntry> entries = new HashMap<>(Map.of("min.insync.replicas", entry));
-            entries.put(FileThrottles.name(resource), throttles.describe(resource));
+            entries.put(FileThrottles.name(resource), describeThrottle(resource, how.includesSynonyms));
             entries.put("listeners", new ConfigEntry(facts.getProperty("listeners"), ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG));
             entries.put(
                 "controller.quorum.voters", new ConfigEntry(facts.getProperty("controllers"), ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG));
@@ -466,6 +468,14 @@ final class FileCluster implements Admin {
         ConfigEntry torn = new ConfigEntry(formerCordons.remove(broker), present.source());
         torn.synonyms = present.synonyms;
         return torn;
+    }
+
+    private ConfigEntry describeThrottle(ConfigResource resource, boolean withSynonyms) {
+        ConfigEntry present = throttles.describe(resource), former = formerRates.remove(resource);
+        if (present == null || resource.type() == ConfigResource.Type.TOPIC) return present;
+        ConfigEntry told = former == null ? present : new ConfigEntry(former.value(), present.source());
+        if (withSynonyms) told.synonyms = List.of(new ConfigEntry.ConfigSynonym(present));
+        return told;
     }
 
     /** The settings of a broker are read and changed through that broker. Any one serves for the defaults of all. */
@@ -671,6 +681,7 @@ final class FileCluster implements Admin {
             boolean isLost = options.onlyValidates || facts.containsKey("deaf." + resource.name());
             FileThrottles changed = isLost ? new FileThrottles(throttles.toString()) : throttles;
             String cordon = throttles.describeCordon(resource.name(), false).value();
+            if (!isLost && facts.containsKey("tornRate")) formerRates.put(resource, throttles.describe(resource));
             wishes.get(resource).forEach(change -> changed.alter(resource, change));
             boolean isNew = !cordon.equals(throttles.describeCordon(resource.name(), false).value());
             if (isNew && facts.containsKey("tornCordon")) formerCordons.put(resource.name(), cordon);
