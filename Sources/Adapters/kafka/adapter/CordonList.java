@@ -51,6 +51,9 @@ final class CordonList {
         // A broker whose cordon has an entry that log.dirs lacks starts without its dynamic configs.
         String first = Cordons.entries(config).contains(spelling(path)) ? "take that entry out of " + Cordons.CONFIG + ", " : "";
         return fault + ", because log.dirs spells it '" + spelling(path) + "': " + first + "write '" + path
-            + "' in log.dirs, restart the broker, and repeat the drain";
+            + "' in log.dirs, restart the broker, and repeat the drain"
+            + (directories.stream().filter(CordonList::isUntidy).count() > 1 ? ". Its other such entries need the same" : "");
     }
+
+    private static boolean isUntidy(String entry) { return !Path.of(entry).isAbsolute() || !Path.of(entry).toString().equals(entry); }
 }
