@@ -118,6 +118,9 @@ class Broker(ABC):
     def set_up(self) -> None:
         """Finds the broker's programs, and chooses ports and passwords."""
 
+    def vary(self, seed: int) -> None:  # noqa: B027
+        """Draws how the installation is untidy, and prints that. Call it before the first start."""
+
     @abstractmethod
     def pack(self, muster: Path | None) -> None:
         """Puts the adapter into ``adapters``, as a package has it."""

@@ -1,10 +1,12 @@
 """Kafka brokers. The first three are its controllers, too (KRaft)."""
 import contextlib
 import os
+import shlex
 import shutil
 import socket
 import struct
 import subprocess
+import sys
 import time
 from collections import Counter
 from collections.abc import Callable, Generator, Iterator
@@ -14,19 +16,22 @@ from typing import Any
 from confluent_kafka import Consumer, KafkaError, KafkaException, Message, Producer, TopicPartition
 from confluent_kafka.admin import AdminClient, ConfigResource, NewTopic
 
+import kafka_properties
+import kafka_quirks
 from broker import ADAPTERS, TIMEOUT, Broker, Key, Publisher, Report, View
-from children import Child, Failure, free_ports, output
+from children import Child, Failure, free_ports, output, wait_until
 
 # Requests that the client library lacks, or sends to a broker of its own choice: their keys and versions.
 METADATA, DESCRIBE_QUORUM, UNREGISTER_BROKER = (3, 7), (55, 0), (64, 0)
 NOT_REGISTERED = 102
 # The sources of settings that can change while Kafka runs: those of a topic, of a broker, and of all brokers.
 DYNAMIC = (1, 2, 3)
+CLUSTER_ID = "MusterDemonstration0AA"
 JAVA = {"KAFKA_JVM_PERFORMANCE_OPTS": "-XX:+UseSerialGC -XX:TieredStopAtLevel=1", "KAFKA_JMX_OPTS": "-Djava.net.preferIPv4Stack=true"}
 
 
 class Kafka(Broker):
-    """Brokers n1 and so on, with the numbers 1 and so on. KAFKA_HOME has their programs."""
+    """Brokers n1 and so on, with the numbers 1 and so on. KAFKA_HOME has their programs, and the samples of their configuration."""
 
     title, kind = "Kafka", "partitions"
     errors = (KafkaException, OSError)
@@ -35,16 +40,31 @@ class Kafka(Broker):
     # As many topics have it: Kafka needs no majority, and neither does a repair.
     two_replicas = {"payments"}
     two_looks, failover = 15, 25
-    heap = "256m"
+    heap = "512m"
+    has_static_quorum = False
+    quirks = frozenset([kafka_quirks.METADATA_ON_DATA])
+    """The samples set no `metadata.log.dir`."""
+    offered_quirks = kafka_quirks.ALL - {kafka_quirks.RESTARTED}
+    """Those that a seed can add. Only a check that calls ``age`` can offer restarts."""
 
     def set_up(self) -> None:
-        self.home = Path(os.environ.get("KAFKA_HOME", "/opt/kafka"))
+        self.home = Path(os.environ.get("KAFKA_HOME", "/opt/kafka")).absolute()
         if not (self.home / "bin/kafka-run-class.sh").exists():
             raise Failure(f"{self.home} has no Kafka: set KAFKA_HOME to its folder, the one with bin and libs")
         ports = iter(free_ports(socket.SOCK_STREAM, len(self.names) + 3))
         self.ports, self.controllers = ({name: next(ports) for name in names} for names in (self.names, self.names[:3]))
         self.numbers = {name: number for number, name in enumerate(self.names, 1)}
         self.offsets: dict[Key, int] = {}
+        self.newcomers: set[str] = set()
+        """The controllers that join a running quorum."""
+        self.corrected: set[str] = set()
+        """The log directories that an operator has written as Kafka reports them."""
+        self.edits: dict[str, dict[str, str]] = {name: {} for name in self.names}
+        """What else an operator has set in each broker's properties."""
+
+    def vary(self, seed: int) -> None:
+        self.quirks |= kafka_quirks.draw(seed, self.offered_quirks)
+        print(f"seed {seed}: {', '.join(sorted(self.quirks)) or 'tidy'}", file=sys.stderr, flush=True)
 
     def pack(self, muster: Path | None) -> None:
         if not shutil.which("javac"):
@@ -54,33 +74,96 @@ class Kafka(Broker):
     def address(self, name: str) -> str:
         return f"{self.hosts.address(name)}:{self.ports[name]}"
 
+    def controller_address(self, name: str) -> str:
+        return f"{self.hosts.address(name)}:{self.controllers[name]}"
+
+    def disks(self, name: str) -> list[str]:
+        """The folders for a node's data. Each stands for a file system."""
+        return [str(self.hosts.disk(name))]
+
+    def directories(self, *disks: str) -> list[str]:
+        """The log directories on some disks, as Kafka reports them."""
+        return [disk + suffix for disk in disks for suffix in (["/a", "/b"] if kafka_quirks.SHARED in self.quirks else [""])]
+
+    def log_directories(self, name: str) -> list[str]:
+        return self.directories(*self.disks(name))
+
     def configuration(self, name: str) -> dict[str, str]:
-        """A node's server.properties."""
+        """A node's properties: Kafka's sample, with what a cluster of several nodes needs, and the quirks."""
         roles = {"broker": ("PLAINTEXT", self.ports), "controller": ("CONTROLLER", self.controllers)}
         listeners = {role: f"{kind}://{self.hosts.address(name)}:{ports[name]}" for role, (kind, ports) in roles.items() if name in ports}
-        voters = [f"{self.numbers[each]}@{self.hosts.address(each)}:{port}" for each, port in self.controllers.items()]
-        return {
-            "process.roles": ",".join(listeners), "node.id": str(self.numbers[name]), "controller.quorum.voters": ",".join(voters),
-            "controller.listener.names": "CONTROLLER", "listeners": ",".join(listeners.values()),
-            "listener.security.protocol.map": "CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT", "log.dirs": str(self.hosts.disk(name)),
-            "offsets.topic.num.partitions": "1", "auto.create.topics.enable": "false", "num.network.threads": "1", "num.io.threads": "2",
-            "background.threads": "2", "log.cleaner.enable": "false"}
+        settings = kafka_properties.shipped(self.home, ",".join(listeners))
+        settings.pop("advertised.listeners", None)      # Kafka then advertises `listeners`
+        paths = [path if path in self.corrected else kafka_quirks.spell(path, self.quirks) for path in self.log_directories(name)]
+        settings |= {"node.id": str(self.numbers[name]), "listeners": ",".join(listeners.values()), "log.dirs": ",".join(paths)}
+        if self.has_static_quorum or "controller.quorum.voters" in settings:
+            settings.pop("controller.quorum.bootstrap.servers", None)
+            settings["controller.quorum.voters"] = ",".join(self.voters())
+        else:
+            settings["controller.quorum.bootstrap.servers"] = ",".join(map(self.controller_address, self.controllers))
+        # The first consumer creates this topic. With 50 partitions, it would outnumber those of the applications.
+        settings |= {"offsets.topic.replication.factor": "3", "offsets.topic.num.partitions": "1"}
+        if kafka_quirks.DEAD_THROTTLES in self.quirks:
+            settings |= kafka_quirks.THROTTLE_LINES
+        return settings | self.edits.get(name, {})
+
+    def voters(self) -> list[str]:
+        return [f"{self.numbers[name]}@{self.controller_address(name)}" for name in self.controllers]
+
+    def configure(self, name: str) -> Path:
+        """Writes a node's properties, and returns their file."""
+        (self.directory / name).mkdir(exist_ok=True)
+        kafka_properties.write(file := self.directory / name / "server.properties", self.configuration(name))
+        return file
+
+    def formatting(self, name: str) -> list[str]:
+        """The options of `kafka-storage.sh format`, apart from the properties. A recreated controller has its former directory ID."""
+        options = ["--cluster-id", CLUSTER_ID]
+        if name not in self.controllers or "controller.quorum.voters" in self.configuration(name):
+            return options
+        if name in self.newcomers:
+            return [*options, "--no-initial-controllers"]
+        voters = [f"{voter}:MusterController{index:04}AA" for index, voter in enumerate(self.voters())]
+        return [*options, "--initial-controllers", ",".join(voters)]
 
     def start(self, name: str) -> None:
         self.children[name] = self.launch(name)
 
-    def launch(self, name: str, *formatting: str) -> Child:
-        """`formatting` are further options for kafka-storage.sh, if the disk is empty."""
-        home = self.directory / name
-        home.mkdir(exist_ok=True)
-        settings = home / "server.properties"
-        settings.write_text("".join(f"{key}={value}\n" for key, value in self.configuration(name).items()))
+    def launch(self, name: str) -> Child:
+        """Formats the disks first, if all are empty."""
+        file, tools = self.configure(name), self.home / "bin"
         # The shell becomes the broker, so that its process id is the broker's.
-        run = '[ -e "$4" ] || "$1/kafka-storage.sh" format -t "$2" -c "$3" "${@:5}" && exec "$1/kafka-run-class.sh" kafka.Kafka "$3"'
+        steps = ["cd /", shlex.join(["exec", f"{tools}/kafka-run-class.sh", "kafka.Kafka", str(file)])]
+        if not any(Path(path, "meta.properties").exists() for path in self.log_directories(name)):
+            steps.insert(1, shlex.join([f"{tools}/kafka-storage.sh", "format", "--config", str(file), *self.formatting(name)]))
         return Child(
-            [*self.hosts.enter(name), "bash", "-c", run, "bash", self.home / "bin", "MusterDemonstration0AA", settings,
-                self.hosts.disk(name) / "meta.properties", *formatting], home / "output.log", self.environment | {
-                "KAFKA_HEAP_OPTS": f"-Xmx{self.heap} -Xms64m", "LOG_DIR": str(home)} | JAVA)
+            [*self.hosts.enter(name), "bash", "-c", " && ".join(steps)], file.with_name("output.log"),
+            self.environment | {"KAFKA_HEAP_OPTS": f"-Xmx{self.heap} -Xms64m", "LOG_DIR": str(file.parent)} | JAVA)
+
+    def halt(self, name: str) -> None:
+        """A controlled shutdown."""
+        process = self.children[name].process
+        process.terminate()
+        process.wait(120)
+        del self.children[name]
+
+    def restart(self, name: str) -> None:
+        self.halt(name)
+        self.start_all([name])
+
+    def is_replicated(self) -> bool:
+        """Whether all running brokers report a leader and a full ISR for each of their partitions."""
+        reports = self.reports(list(self.children))
+        views = [view for report in reports.values() for view in report.views.values()]
+        return len(reports) == len(self.children) and bool(views) and all(view.leader and view.in_sync == view.members for view in views)
+
+    def age(self) -> None:
+        """Restarts each broker and restores its leaders, if the seed has drawn that. Call it once the topics exist."""
+        if kafka_quirks.RESTARTED in self.quirks:
+            for name in list(self.children):
+                self.restart(name)
+                wait_until("all replicas to be in the ISR", self.is_replicated, 180)
+            self.tool("kafka-leader-election.sh", self.names[0], "--election-type", "preferred", "--all-topic-partitions")
 
     def tool(self, program: str, name: str, *arguments: str | Path) -> str:
         """Runs one of Kafka's tools against a broker."""

@@ -10,6 +10,7 @@ from pathlib import Path
 from foreign_brokers import ROOT, Failure
 
 # isort: split
+import kafka_properties
 from children import Child, free_ports, stop, wait_for_port
 
 # Like the module for Amazon's MSK, it is in no folder of Kafka, and takes its secret from a variable.
@@ -37,25 +38,21 @@ class Broker:
         subprocess.run(
             ["keytool", "-genkeypair", "-keyalg", "EC", "-dname", "CN=kafka", "-keystore", folder / "keys", "-storepass", self.password],
             check=True, capture_output=True)
-        (settings := folder / "server.properties").write_text(f"""\
-process.roles=broker,controller
-node.id=1007
-controller.quorum.voters=1007@127.0.0.1:{self.controller}
-controller.listener.names=CONTROLLER
-listeners=SASL_PLAINTEXT://127.0.0.1:{self.port},SSL://127.0.0.1:{self.tls},CONTROLLER://127.0.0.1:{self.controller}
-listener.security.protocol.map=CONTROLLER:PLAINTEXT,SASL_PLAINTEXT:SASL_PLAINTEXT,SSL:SSL
-ssl.keystore.location={folder}/keys
-ssl.keystore.password={self.password}
-authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
-super.users=User:ann;User:ANONYMOUS
-inter.broker.listener.name=SASL_PLAINTEXT
-sasl.enabled.mechanisms=PLAIN
-sasl.mechanism.inter.broker.protocol=PLAIN
-listener.name.sasl_plaintext.plain.sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required \\
-    username="ann" password="{self.password}" user_ann="{self.password}" user_bob="{self.password}";
-log.dirs={folder}/data
-""")
-        environment = os.environ | {"KAFKA_HEAP_OPTS": "-Xmx256m", "LOG_DIR": str(folder)}
+        listeners = {"SASL_PLAINTEXT": self.port, "SSL": self.tls, "CONTROLLER": self.controller}
+        addresses = ",".join(f"{name}://127.0.0.1:{port}" for name, port in listeners.items())
+        sample = kafka_properties.shipped(self.home, "broker,controller")
+        for key in ("advertised.listeners", "controller.quorum.bootstrap.servers"):
+            sample.pop(key, None)
+        kafka_properties.write(settings := folder / "server.properties", sample | {
+            "node.id": "1007", "controller.quorum.voters": f"1007@127.0.0.1:{self.controller}", "listeners": addresses,
+            "log.dirs": f"{folder}/data", "ssl.keystore.location": f"{folder}/keys", "ssl.keystore.password": self.password,
+            "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer", "super.users": "User:ann;User:ANONYMOUS",
+            "inter.broker.listener.name": "SASL_PLAINTEXT", "sasl.enabled.mechanisms": "PLAIN",
+            "sasl.mechanism.inter.broker.protocol": "PLAIN",
+            "listener.name.sasl_plaintext.plain.sasl.jaas.config":
+                'org.apache.kafka.common.security.plain.PlainLoginModule required username="ann" '
+                f'password="{self.password}" user_ann="{self.password}" user_bob="{self.password}";'})
+        environment = os.environ | {"KAFKA_HEAP_OPTS": "-Xmx512m", "LOG_DIR": str(folder)}
         subprocess.run(
             [self.home / "bin/kafka-storage.sh", "format", "-t", "MusterDemonstration0AA", "-c", settings], env=environment, check=True,
             stdout=subprocess.DEVNULL)

@@ -12,6 +12,7 @@ from foreign_brokers import ROOT
 from kafka_stand_in import expect
 
 # isort: split
+import kafka_quirks
 from children import keep_logs, stop, wait_until
 from kafka import Kafka
 
@@ -27,9 +28,11 @@ OUTAGE_SECONDS = 30
 
 
 class Stops:
-    def __init__(self, muster: Path, folder: Path) -> None:
+    def __init__(self, muster: Path, folder: Path, seed: int) -> None:
         self.muster, self.kafka, self.created = muster, Kafka(folder, NAMES, muster), itertools.count()
         self.kafka.report_seconds = 20
+        self.kafka.offered_quirks = kafka_quirks.ALL
+        self.kafka.vary(seed)
 
     def begin(self) -> None:
         self.kafka.start_all(NAMES)
@@ -39,6 +42,7 @@ class Stops:
             for topic, (replicas, minimum) in TOPICS.items()]
         for result in admin.create_topics(topics, request_timeout=60).values():
             result.result()
+        self.kafka.age()
         expect("the outages at the start", self.lasting_outages(), [])
 
     def ask(self, *words: str) -> tuple[int, str]:
@@ -59,16 +63,11 @@ class Stops:
         stop(children)
 
     def restart(self, names: list[str]) -> None:
-        def is_replicated() -> bool:
-            reports = self.kafka.reports(NAMES)
-            views = [view for report in reports.values() for view in report.views.values()]
-            return len(reports) == len(NAMES) and all(view.leader and view.in_sync == view.members for view in views)
-
         self.kafka.start_all(names)
-        wait_until("all replicas to be in the ISR", is_replicated, 180)
+        wait_until("all replicas to be in the ISR", self.kafka.is_replicated, 180)
         # Brokers that lacked a controller may not have noticed any fault yet.
         expect("the outages after the restart", self.lasting_outages(), [])
-        wait_until("all replicas to be in the ISR", is_replicated, 180)
+        wait_until("all replicas to be in the ISR", self.kafka.is_replicated, 180)
 
     def outages(self) -> list[str]:
         """What fails now: writes with acks=all, leaders, or a new topic. A new topic has a replica everywhere, so it forbids no stop."""
@@ -118,8 +117,8 @@ class Stops:
         return not outages
 
 
-def check(muster: Path, folder: Path) -> None:
-    stops = Stops(muster, folder)
+def check(muster: Path, folder: Path, seed: int) -> None:
+    stops = Stops(muster, folder, seed)
     try:
         stops.begin()
         stops.waits_in_vain()

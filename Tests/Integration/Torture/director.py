@@ -55,6 +55,7 @@ class Director:
         """If the applications have fewer than `groups`, the rest are idle ones."""
         self.chance = random.Random(seed)
         self.broker = self.build(name, features, logs, program, adapters)
+        self.broker.vary(seed)
         self.network = self.broker.hosts
         self.idle = max(0, groups - len(self.broker.queues + self.broker.later))
         self.broker.report_seconds += self.idle // GROUPS_PER_SECOND

@@ -139,5 +139,7 @@ def with_backlogs(name: str, features: list[str], logs: Path, muster: Path, adap
 
 
 def build(name: str, features: list[str], logs: Path, muster: Path, adapters: Path | None) -> SetUp:
-    kind: type[SetUp] = importlib.import_module(f"set_up_{name}").Featured if features else type("Plain", (SetUp, find(name)), {})
+    # Kafka's plain set-up has a static quorum, unlike its samples.
+    is_plain = not features and name != "kafka"
+    kind: type[SetUp] = type("Plain", (SetUp, find(name)), {}) if is_plain else importlib.import_module(f"set_up_{name}").Featured
     return kind(features, logs, muster, adapters)

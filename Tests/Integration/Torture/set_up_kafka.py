@@ -8,9 +8,10 @@ from pathlib import Path
 
 from confluent_kafka.admin import AdminClient, ConfigResource
 
+import kafka_quirks
 import log_dirs
 from broker import TIMEOUT, Key
-from children import Child, Failure, output, wait_for_port
+from children import Failure, output, wait_for_port
 from fetchers import logged_failures
 from history import Damage, Look
 from kafka import JAVA, Kafka, ask
@@ -34,8 +35,11 @@ RIGHTS = {
 class Featured(SetUp, Kafka):
     """With ACLs the agents have a listener of their own. All that comes through the other listeners is allowed."""
 
+    offered_quirks = frozenset([kafka_quirks.SLASH, kafka_quirks.RELATIVE, kafka_quirks.DEAD_THROTTLES])
+
     def set_up(self) -> None:
         super().set_up()
+        self.has_static_quorum = "dynamic-quorum" not in self.features
         if "id-gaps" in self.features:
             self.numbers = dict(IDS)
         if self.outsiders:
@@ -55,6 +59,9 @@ sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule require
         """No fault makes it small."""
         return f"{self.hosts.disk(name)}2"
 
+    def disks(self, name: str) -> list[str]:
+        return super().disks(name) + [self.second_disk(name)] * ("two-disks" in self.features and name in self.names)
+
     def agent_address(self, name: str) -> str:
         return f"{self.hosts.address(name)}:{AGENT_PORT}"
 
@@ -70,25 +77,15 @@ sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule require
                 "sasl.enabled.mechanisms": MECHANISM,
                 f"listener.name.agents.{MECHANISM.lower()}.sasl.jaas.config":
                     "org.apache.kafka.common.security.scram.ScramLoginModule required;"}
-        if has("two-disks") and is_broker:
-            settings["log.dirs"] += f",{self.second_disk(name)}"
         if has("compacted"):
-            settings |= {"log.cleaner.enable": "true", "log.cleaner.dedupe.buffer.size": "4000000", "log.cleaner.backoff.ms": "3000"}
+            settings |= {"log.cleaner.backoff.ms": "3000"}
         if has("racks") and is_broker:
             settings["broker.rack"] = self.racks[name]
-        if has("dynamic-quorum"):
-            settings["controller.quorum.bootstrap.servers"] = re.sub(r"\d+@", "", settings.pop("controller.quorum.voters"))
         return settings
 
-    def launch(self, name: str, *formatting: str) -> Child:
-        if "acls" in self.features and name in self.controllers:
-            formatting += ("--add-scram", f"{MECHANISM}=[name={USER},password={self.password}]")
-        if "dynamic-quorum" in self.features:
-            voters = [
-                f"{self.numbers[each]}@{self.hosts.address(each)}:{port}:MusterController{self.numbers[each]:04}AA"
-                for each, port in self.controllers.items()]
-            formatting += ("--initial-controllers", ",".join(voters)) if name in self.controllers else ("--no-initial-controllers",)
-        return super().launch(name, *formatting)
+    def formatting(self, name: str) -> list[str]:
+        user = ["--add-scram", f"{MECHANISM}=[name={USER},password={self.password}]"]
+        return super().formatting(name) + user * ("acls" in self.features and name in self.controllers)
 
     def start_outsiders(self) -> None:
         """A broker gives up if it finds no controller within a minute."""
@@ -111,8 +108,9 @@ sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule require
 
     def stop_replica(self, node: str, queue: Key) -> None:
         """The broker has the index mapped, so its next entry fails, within 4 KiB of records. The follower then stops fetching."""
-        for index in self.hosts.disk(node).parent.glob(f"{self.hosts.disk(node).name}*/{'-'.join(queue)}/*.index"):
-            os.truncate(index, 0)
+        for path in self.log_directories(node):
+            for index in Path(path).glob(f"{'-'.join(queue)}/*.index"):
+                os.truncate(index, 0)
 
     def fetcher_failures(self, node: str) -> list[tuple[str, Key | None]]:
         return [(self.node(leader), queue) for leader, queue in logged_failures(self.children[node].log.read_text(errors="replace"))]
@@ -182,6 +180,8 @@ sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule require
 class Backlogged(Backlogs, Kafka):
     """Kafka deletes only whole segments, and only when it checks the retention."""
 
+    offered_quirks = Featured.offered_quirks
+
     def configuration(self, name: str) -> dict[str, str]:
         return super().configuration(name) | {"log.retention.check.interval.ms": "2000", "log.segment.bytes": "1048576"}
 
@@ -194,6 +194,9 @@ class Backlogged(Backlogs, Kafka):
 
 class SmallDisks(SetUp, Kafka):
     """The set-up of a disk day. Faults shrink only the first disk, which has the metadata, too."""
+
+    has_static_quorum = True
+    offered_quirks = frozenset([kafka_quirks.DEAD_THROTTLES])
 
     def set_up(self) -> None:
         super().set_up()
@@ -209,7 +212,7 @@ class SmallDisks(SetUp, Kafka):
         return [f"{self.hosts.disk(name)}{suffix}" for suffix in ("", "2", "3")]
 
     def configuration(self, name: str) -> dict[str, str]:
-        return super().configuration(name) | {"log.dirs": ",".join(self.disks(name)), "log.segment.delete.delay.ms": "5000"}
+        return super().configuration(name) | {"log.segment.delete.delay.ms": "5000"}
 
     def empty(self, name: str, at: str) -> None:
         run(*(f"find {path} -mindepth 1 -delete" for path in self.disks(name)[1:]))
