@@ -15,9 +15,13 @@ from kafka_stand_in import expect
 from standalone_command import Run
 
 # isort: split
+import kafka_cordons
+import kafka_quirks
+import kafka_survey
 from broker import Key, View
 from children import free_ports, keep_logs, output, stop, wait_until
-from kafka import Kafka
+from kafka import JAVA, Kafka
+from kafka_files import ToolFiles
 from traffic import Application, Traffic
 
 NAMES = [f"n{number}" for number in range(1, 6)]
@@ -35,6 +39,8 @@ ROLL = """
 class Brokers(Kafka):
     """Muster connects to a listener that demands a password. Only ann has all rights."""
 
+    offered_quirks = kafka_quirks.ALL
+
     def set_up(self) -> None:
         super().set_up()
         self.password = secrets.token_hex()
@@ -44,7 +50,6 @@ class Brokers(Kafka):
         settings = super().configuration(name)
         return settings | {
             "listeners": f"{settings['listeners']},SASL_PLAINTEXT://{self.hosts.address(name)}:{self.secured[name]}",
-            "listener.security.protocol.map": settings["listener.security.protocol.map"] + ",SASL_PLAINTEXT:SASL_PLAINTEXT",
             "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
             "super.users": "User:ann;User:ANONYMOUS", "sasl.enabled.mechanisms": "PLAIN",
             "listener.name.sasl_plaintext.plain.sasl.jaas.config":
@@ -58,15 +63,32 @@ class Brokers(Kafka):
 
 
 class Day:
-    def __init__(self, muster: Path, folder: Path) -> None:
+    def __init__(self, muster: Path, folder: Path, seed: int) -> None:
         self.muster, self.kafka = muster, Brokers(folder, NAMES, muster)
         self.kafka.report_seconds = 20
+        self.kafka.vary(seed)
         self.environment = self.kafka.environment | {"KAFKA_HOME": str(self.kafka.home)}
         self.traffic = Traffic(self.kafka, 100, pause=0.25)
         self.login = self.kafka.login("ann", self.kafka.password)
 
     def run(self, *words: str, login: list[str] | None = None) -> Run:
         return Run([self.muster, *words, *(login or self.login)], self.environment)
+
+    def empty(self, name: str, *words: str) -> Run:
+        """Runs a command that empties and cordons a broker, and repeats it for as long as it has advice on that cordon."""
+        while True:
+            run = self.run(*words)
+            notes = [line.get("text", "") for line in run.expect(0)]
+            if not kafka_cordons.follow_advice(self.kafka, "\n".join(notes)):
+                kafka_cordons.expect_enforced(self.kafka, name, self.kafka.log_directories(name))
+                return run
+
+    def undo_cordon(self, name: str, run: Run) -> None:
+        """A repeated command finds the cordon, and so prints no undo."""
+        if any("is cordoned already" in line.get("text", "") for line in run.lines):
+            output([self.muster, "uncordon", name[1:], *self.login], self.environment)
+        else:
+            run.undo_cordon()
 
     def views(self) -> dict[Key, View]:
         reports = self.kafka.reports(list(self.kafka.children))
@@ -91,6 +113,7 @@ class Day:
     def begin(self) -> None:
         self.kafka.start_all(NAMES)
         self.kafka.declare(self.kafka.queues)
+        self.kafka.age()
         for key in self.kafka.queues:
             self.traffic.add(Application(key, ballast=BALLAST if key[0] == "orders" else 0))
         wait_until("the first writes", lambda: all(each.confirmed and not each.ballast for each in self.traffic.applications), 300)
@@ -112,10 +135,10 @@ class Day:
         self.run("rebalance").expect(7, "another Muster command")
         first.kill()
         expect("inspect", "the lease of a command" in output([self.muster, "inspect", "--json", *self.login], self.environment), True)
-        (second := self.run("drain", "4")).expect(0)
+        second = self.empty("n4", "drain", "4")
         self.expect_result("n4")
         self.expect_settings(cordoned="4")
-        second.undo_cordon()
+        self.undo_cordon("n4", second)
 
     def replaces(self) -> None:
         """a replacement stops at Ctrl-C, and continues"""
@@ -125,15 +148,15 @@ class Day:
         first.expect(130)
         self.expect_result()
         self.expect_settings()
-        (second := self.run("replace", "5", "4")).expect(0)
+        second = self.empty("n5", "replace", "5", "4")
         self.expect_result("n5")
-        second.undo_cordon()
+        self.undo_cordon("n5", second)
 
     def applies_a_saved_plan(self) -> None:
         """a saved drain is applied and rolled back, and Kafka's own tool accepts its file"""
         path, before = self.kafka.directory / "plan.json", {key: view.order for key, view in self.views().items()}
         self.run("drain", "2", "--dry-run", "--save", str(path)).expect(0)
-        self.run("apply", str(path)).expect(0)
+        self.empty("n2", "apply", str(path))
         self.expect_result("n2")
         self.expect_settings(cordoned="2")
         verdicts = self.kafka.tool(
@@ -141,6 +164,12 @@ class Day:
         expect("what Kafka's tool finds complete", verdicts.count("is completed"), len(json.loads(path.read_text())["partitions"]))
         self.run("apply", str(path), "--rollback").expect(0)
         expect("the lists", {key: view.order for key, view in self.views().items()}, before)
+        self.expect_result()
+        self.expect_settings()
+
+    def applies_kafkas_files(self) -> None:
+        """the proposal and the rollback file of Kafka's own tool are applied"""
+        ToolFiles(self.kafka, lambda *words: self.run("apply", *words).expect(0)).check("orders", NAMES[1:])
         self.expect_result()
         self.expect_settings()
 
@@ -160,7 +189,7 @@ class Day:
         self.expect_settings()
 
     def outlives_a_target(self) -> None:
-        """a command whose target dies cancels that copy, and remove rebuilds the dead broker's replicas"""
+        """a command whose target dies cancels that copy, remove rebuilds the dead broker's replicas, and it is unregistered"""
         run = self.run("replace", "4", "5", RATE)
         while not any("n5" in view.members and "n5" not in view.in_sync for view in self.views().values()):
             run.read_until("progress")
@@ -169,6 +198,8 @@ class Day:
         self.run("remove", "5").expect(0)
         self.expect_result("n5")
         self.expect_settings()
+        output([self.kafka.home / "bin/kafka-cluster.sh", "unregister", "--id", "5", *self.login], self.environment | JAVA)
+        kafka_survey.expect_whole(self.kafka)
 
     def rolls(self) -> None:
         """a shell loop around ok-to-stop restarts all brokers, and Kafka refuses no write for lack of replicas"""
@@ -192,9 +223,7 @@ class Day:
         ) as loop:
             assert loop.stdin and loop.stdout
             for number in loop.stdout:
-                broker = self.kafka.children[name := f"n{number.strip()}"].process
-                broker.terminate()
-                broker.wait(120)
+                self.kafka.halt(name := f"n{number.strip()}")
                 self.kafka.start(name)
                 print(file=loop.stdin, flush=True)
         self.kafka.wait(names[-1])
@@ -205,13 +234,13 @@ class Day:
         expect("the exit status, and the refusals", (loop.returncode, [name for name in answers if "NOT_ENOUGH" in name]), (0, []))
 
 
-def check(muster: Path, folder: Path) -> None:
-    day, began = Day(muster, folder), time.monotonic()
+def check(muster: Path, folder: Path, seed: int) -> None:
+    day, began = Day(muster, folder, seed), time.monotonic()
     try:
         day.begin()
         for test in (
-            day.names_bad_logins, day.continues_after_a_kill, day.replaces, day.applies_a_saved_plan, day.changes_the_factor,
-            day.rebalances, day.outlives_a_target, day.rolls,
+            day.names_bad_logins, day.continues_after_a_kill, day.replaces, day.applies_a_saved_plan, day.applies_kafkas_files,
+            day.changes_the_factor, day.rebalances, day.outlives_a_target, day.rolls,
         ):
             test()
             print(f"{time.monotonic() - began:4.0f} s  {test.__doc__}", flush=True)

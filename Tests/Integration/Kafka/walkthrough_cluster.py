@@ -4,6 +4,7 @@ import os
 import pty
 import re
 import select
+import shlex
 import shutil
 import subprocess
 import termios
@@ -11,6 +12,7 @@ from pathlib import Path
 
 from confluent_kafka.admin import AdminClient, NewTopic
 
+import kafka_quirks
 from broker import Key, View
 from children import Child, Failure, output, wait_until
 from kafka import JAVA, Kafka
@@ -45,6 +47,8 @@ class Cluster(Kafka):
 
     queues = [(topic, str(index)) for topic, partitions in ASSIGNMENTS.items() for index in range(len(partitions))]
     report_seconds = 20
+    # The page shows brokers with one log directory.
+    offered_quirks = kafka_quirks.ALL - {kafka_quirks.SHARED}
 
     def __init__(self, muster: Path, logs: Path) -> None:
         network = Network(logs, list(RACKS))
@@ -86,9 +90,13 @@ class Cluster(Kafka):
             [*self.hosts.enter(name), "unshare", "--uts", "--mount", "--pid", "--mount-proc", "--kill-child", "bash", "-ec", BOOT, name],
             self.directory / f"{name}.log", self.environment)
         wait_until(f"{name} to boot", Path(socket_path(name)).exists, 60)
-        settings = self.directory / f"{name}.properties"
-        settings.write_text("".join(f"{key}={value}\n" for key, value in self.configuration(name).items()))
-        self.shell(name, f"kafka-storage.sh format -t MusterDemonstration0AA -c {settings} && systemctl start kafka")
+        formatting = ["kafka-storage.sh", "format", "--config", str(self.configure(name)), *self.formatting(name)]
+        self.shell(name, f"{shlex.join(formatting)} && systemctl start kafka")
+
+    def restart(self, name: str) -> None:
+        self.configure(name)
+        self.shell(name, "systemctl restart kafka")
+        self.wait(name)
 
     def create_topics(self) -> None:
         self.sizes["carts", "0"] = 1

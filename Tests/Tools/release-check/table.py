@@ -187,8 +187,8 @@ CHECKS = [
         f'Tests/Integration/Shared/check-rehearsal {MUSTER} nats --output "$OUT"'),
     adapter("kafka"),
     with_broker(
-        "kafka", "without-agents", scripts("Kafka/check-standalone", "Kafka/standalone_*"),
-        f"Tests/Integration/Kafka/check-standalone {MUSTER} --real"),
+        "kafka", "without-agents", scripts("Kafka/check-standalone", "Kafka/standalone_*", "Torture/log_dirs.py"),
+        f"Tests/Integration/Kafka/check-standalone {MUSTER} --real --seed 2"),
     with_broker(
         "kafka", "stops", scripts("Kafka/check-standalone", "Kafka/standalone_stops.py"),
         f"Tests/Integration/Kafka/check-standalone {MUSTER} --stops"),
@@ -198,7 +198,8 @@ CHECKS = [
         f"Tests/Integration/Kafka/check-disks {MUSTER} --part metadata"),
     with_broker(
         "kafka", "walkthrough",
-        scripts("Kafka/*walkthrough*", "Kafka/Mock", "Torture/isolation.py", "Torture/network.py") + " config/manual/walkthrough.md",
+        scripts("Kafka/*walkthrough*", "Kafka/Mock", "Torture/isolation.py", "Torture/network.py", "Torture/log_dirs.py")
+        + " config/manual/walkthrough.md",
         f'Tests/Integration/Kafka/check-walkthrough {MUSTER} --output "$OUT"'),
     adapter("rabbitmq", "4.3"),
     adapter("rabbitmq", "4.2", name="4.2-adapter"),
