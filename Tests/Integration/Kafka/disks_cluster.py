@@ -7,47 +7,45 @@ import time
 from confluent_kafka import Producer
 from confluent_kafka.admin import AdminClient, NewTopic
 
+import kafka_quirks
 import log_dirs
 from broker import Key
 from children import Failure, wait_until
-from kafka import Kafka
-from network import run
+from disks_host import DISK_BYTES, Mounted
 from traffic import Application, Traffic
 
 NAMES = ["n1", "n2", "n3"]
-DISK_BYTES, MESSAGE_BYTES = 400_000_000, 2_000
+MESSAGE_BYTES = 2_000
 # For each disk a topic, and the megabytes of its partitions. Each size occurs twice on each broker: 90, 40 and 10 %.
 TOPICS = {"first": [47, 36, 30, 23, 18, 13, 8, 4], "second": [39, 25, 16], "third": [20]}
 
 
-class Brokers(Kafka):
-    """Only for a process with a mount namespace of its own. The metadata is on a further disk."""
+class Brokers(Mounted):
+    """Unless the seed puts the metadata on the first disk, it is on a further one."""
 
     queues = [(topic, str(number)) for topic, sizes in TOPICS.items() for number in range(len(NAMES) * len(sizes))]
     two_replicas = set(TOPICS)
-    report_seconds = 20
+    quirks = frozenset[str]()
     deletes_after = 60
     """Kafka's default."""
 
     def set_up(self) -> None:
         super().set_up()
         self.controllers = {NAMES[0]: self.controllers[NAMES[0]]}
-        self.disks = {name: [f"{self.directory}/{name}.{topic}" for topic in TOPICS] for name in NAMES}
-        for paths in self.disks.values():
-            for path in paths:
-                run(f"mkdir {path}", f"mount -t tmpfs -o size={DISK_BYTES} tmpfs {path}")
+        for name in NAMES:
+            self.mounted[name] = [self.mount(f"{name}.{topic}") for topic in TOPICS]
 
     def configuration(self, name: str) -> dict[str, str]:
-        return super().configuration(name) | {
-            "log.dirs": ",".join(self.disks[name]), "metadata.log.dir": str(self.hosts.disk(name)),
+        apart = {} if kafka_quirks.METADATA_ON_DATA in self.quirks else {"metadata.log.dir": str(self.hosts.disk(name))}
+        return apart | super().configuration(name) | {
             "log.retention.check.interval.ms": "2000", "log.segment.delete.delay.ms": str(self.deletes_after * 1000)}
 
     def places(self) -> dict[tuple[str, Key], str]:
-        """The disk of each replica."""
+        """The log directory of each replica."""
         return {(name, queue): path for name in NAMES for path, disk in log_dirs.describe(self, name).items() for queue in disk.replicas}
 
     def percents(self, name: str) -> list[float]:
-        return [round(100 * usage.used / usage.total, 1) for usage in map(shutil.disk_usage, self.disks[name])]
+        return [round(100 * usage.used / usage.total, 1) for usage in map(shutil.disk_usage, self.disks(name))]
 
     def fill(self) -> Traffic:
         """Starts the brokers, puts each topic on its disk, and goes on writing."""
@@ -57,11 +55,15 @@ class Brokers(Kafka):
             lists = [[number % 3 + 1, (number + 1) % 3 + 1] for number in range(3 * len(sizes))]
             admin.create_topics([NewTopic(topic, len(lists), replica_assignment=lists)])[topic].result(60)
 
+        def home(name: str, queue: Key) -> str:
+            paths = self.directories(f"{self.directory}/{name}.{queue[0]}")
+            return paths[int(queue[1]) % len(paths)]
+
         def are_placed() -> bool:
             places = self.places()
-            strays = [(name, queue) for (name, queue), path in places.items() if not path.endswith(queue[0])]
+            strays = [replica for replica, path in places.items() if path != home(*replica)]
             for name, queue in strays:
-                log_dirs.move(self, name, queue, f"{self.directory}/{name}.{queue[0]}")
+                log_dirs.move(self, name, queue, home(name, queue))
             return len(places) == 2 * len(self.queues) and not strays
 
         wait_until("the replicas to be on their disks", are_placed, 120)
@@ -72,6 +74,7 @@ class Brokers(Kafka):
                 producer.produce(topic, b"-1:".ljust(MESSAGE_BYTES), partition=int(number))
             if producer.flush(120):
                 raise Failure("Kafka takes no messages")
+        self.age()
         for queue in self.queues:
             traffic.add(Application(queue))
         return traffic

@@ -5,16 +5,17 @@ import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
+import kafka_survey
 import log_dirs
 from agents import Agents
-from children import output, stop, wait_until
-from disks_cluster import DISK_BYTES, NAMES, TOPICS, Brokers, Meter, fewest_bytes
-from kafka import JAVA
+from children import stop, wait_until
+from disks_cluster import NAMES, TOPICS, Brokers, Meter, fewest_bytes
+from disks_operator import Operator
+from kafka_files import ToolFiles
 from kafka_stand_in import Json, expect
-from network import run
 from standalone_command import Run
 
-RATE, SLOW = 6_000_000, "--max-rate=1MB/s"
+RATE, SLOW, FAST = 6_000_000, "--max-rate=1MB/s", "--max-rate=30MB/s"
 
 
 class Trial:
@@ -26,6 +27,7 @@ class Trial:
         self.traffic = kafka.fill()
         self.agents = Agents(muster, kafka.directory, kafka, {
             "cluster": {"expected_members": len(NAMES)}, "placement": {"act": "on-events", "maximum_bytes_per_second": f"{RATE}B/s"}})
+        self.operator, self.with_agents = Operator(muster, kafka), Operator(muster, kafka, self.agents)
 
     def end(self) -> None:
         self.traffic.interrupt()
@@ -33,20 +35,6 @@ class Trial:
 
     def run(self, *words: str) -> Run:
         return Run([self.muster, *words, "--bootstrap-server", self.kafka.address("n1")], self.environment)
-
-    def restart(self, name: str) -> None:
-        self.kafka.children[name].process.terminate()
-        self.kafka.children[name].process.wait(120)
-        self.kafka.start_all([name])
-
-    def uncordon(self, broker: str, *disks: str) -> None:
-        words = ["uncordon", broker, *(f"--disk={disk}" for disk in disks), "--bootstrap-server", self.kafka.address("n1")]
-        output([self.muster, *words], self.environment)
-
-    def fail(self, name: str, disk: str) -> None:
-        """The broker's next checkpoint cannot be written."""
-        run(f"mount -t tmpfs -o ro,size={DISK_BYTES} tmpfs {disk}")
-        wait_until("the disk to fail", lambda: log_dirs.describe(self.kafka, name)[disk].has_failed, 60)
 
     def await_copy(self, name: str, command: Run) -> None:
         wait_until("a future replica", lambda: command.process.poll() is not None or any(
@@ -58,7 +46,8 @@ class Trial:
         expect("the leftovers", log_dirs.leftovers(self.kafka, NAMES), [])
         expect("other throttles", [text for text in self.kafka.group_settings("n1").values() if "throttled" in text], [])
         places = self.kafka.places()
-        expect("the replicas", (len(places), set(places.values()) & set(emptied)), (2 * len(self.kafka.queues), set()))
+        left = set(places.values()) & set(self.kafka.directories(*emptied))
+        expect("the replicas", (len(places), left), (2 * len(self.kafka.queues), set()))
 
     def are_even(self) -> bool:
         return all(abs(each - sum(percents) / len(percents)) <= 5 for percents in map(self.kafka.percents, NAMES) for each in percents)
@@ -89,67 +78,75 @@ class Trial:
 
     def applies_a_saved_plan(self) -> None:
         """the saved drain of a disk is applied and rolled back"""
-        path, disk, before = str(self.kafka.directory / "plan.json"), self.kafka.disks["n3"][2], self.kafka.places()
-        self.run("drain", "3", "--disk", disk, "--dry-run", "--save", path).expect(0)
-        self.run("apply", path, "--max-rate=30MB/s").expect(0)
+        path, disk, before = str(self.kafka.directory / "plan.json"), self.kafka.disks("n3")[2], self.kafka.places()
+        self.run("drain", "3", *self.kafka.disk_options(disk), "--dry-run", "--save", path).expect(0)
+        self.operator.empty("n3", [disk], 0, "apply", path, FAST, "--yes")
         self.expect_rest(disk)
-        self.run("apply", path, "--rollback", "--max-rate=30MB/s").expect(0)
+        self.run("apply", path, "--rollback", FAST).expect(0)
         self.expect_rest()
         expect("the disks and the cordon", (self.kafka.places(), "cordoned" in self.kafka.group_settings("n1")["3"]), (before, False))
 
+    def applies_kafkas_files(self) -> None:
+        """the proposal and the rollback file of Kafka's own tool are applied"""
+        ToolFiles(self.kafka, lambda *words: self.run("apply", *words, FAST).expect(0)).check("third", NAMES[1:])
+        self.expect_rest()
+
     def cancels_at_the_second_interrupt(self) -> None:
         """Ctrl-C twice cancels a move off a cordoned disk"""
-        disk = self.kafka.disks["n3"][0]
-        drain = self.run("drain", "3", "--disk", disk, SLOW)
+        disks = self.kafka.disk_options(self.kafka.disks("n3")[0])
+        drain = self.run("drain", "3", *disks, SLOW)
         self.await_copy("n3", drain)
         drain.interrupt()
         drain.interrupt()
         drain.expect(130)
         self.expect_rest()
-        self.uncordon("3", disk)
+        self.operator.run("uncordon", "3", *disks)
 
     def continues_after_a_restart_and_a_kill(self) -> None:
         """a drain outlives its broker's restart, and continues after a kill"""
-        disk = self.kafka.disks["n2"][0]
-        drain = self.run("drain", "2", "--disk", disk, SLOW)
+        disk = self.kafka.disks("n2")[0]
+        drain = self.run("drain", "2", *self.kafka.disk_options(disk), SLOW)
         self.await_copy("n2", drain)
-        self.restart("n2")
+        self.kafka.restart("n2")
         time.sleep(5)
         self.await_copy("n2", drain)
         drain.kill()
-        self.run("drain", "2", "--disk", disk, "--max-rate=30MB/s").expect(0)
+        self.operator.drain("n2", [disk], FAST)
         self.expect_rest(disk)
 
     def removes_a_disk(self) -> None:
-        """the advice for the removal of an empty disk works"""
-        broker = self.kafka.children["n2"].process
-        broker.terminate()
-        broker.wait(120)
-        output([
-            self.kafka.home / "bin/kafka-configs.sh", "--bootstrap-controller", f"127.0.0.1:{self.kafka.controllers['n1']}", "--alter",
-            "--entity-type", "brokers", "--entity-name", "2", "--delete-config", "cordoned.log.dirs"], self.kafka.environment | JAVA)
-        removed = self.kafka.disks["n2"].pop(0)
-        self.kafka.start_all(["n2"])
-        self.expect_rest(removed)
+        """the printed steps remove an empty disk"""
+        disk = self.kafka.disks("n2")[0]
+        self.operator.follow(self.operator.drain("n2", [disk]), "n2", disk, None)
+        self.expect_rest(disk)
 
     def drains_to_other_brokers(self) -> None:
         """replicas that fit on no other disk go to other brokers"""
-        first, _, third = self.kafka.disks["n1"]
+        first, _, third = self.kafka.disks("n1")
         with Meter(self.kafka) as meter:
-            self.run("drain", "1", "--disk", first, "--disk", third, "--max-rate=30MB/s").expect(0)
+            self.operator.drain("n1", [first, third], FAST)
         self.expect_rest(first, third)
         expect(f"no disk fills: {meter.fullest} %", meter.fullest < 95, True)
-        self.uncordon("1", first, third)
+        self.operator.run("uncordon", "1", *self.kafka.disk_options(first, third))
 
-    def rebuilds_a_failed_disk(self) -> None:
-        """the replicas of a failed disk are rebuilt"""
-        disk = self.kafka.disks["n3"][2]
-        self.fail("n3", disk)
-        self.run("drain", "3", "--disk", disk, "--max-rate=30MB/s").expect(0)
+    def replace_failed_disk(self, operator: Operator, successor: str, *options: str) -> None:
+        disk = self.kafka.disks("n3")[2]
+        self.kafka.fail("n3", disk)
+        steps = operator.drain("n3", [disk], *options)
+        wait_until("the throttles to go", lambda: "throttled" not in str(self.kafka.group_settings("n1")), 30 if operator.agents else 0)
         self.expect_rest(disk)
+        operator.follow(steps, "n3", disk, successor)
+        wait_until("even disks", self.are_even, 480 if operator.agents else self.kafka.deletes_after + 30)
+        print(f"  % used: {[self.kafka.percents(name) for name in NAMES]}", flush=True)
+
+    def replaces_a_failed_disk(self) -> None:
+        """the replicas of a failed disk are rebuilt, and the printed steps replace and fill it"""
+        self.replace_failed_disk(self.operator, "n3.new", FAST)
+        self.expect_rest()
 
     def keeps_messages_and_retention(self) -> None:
-        """no acknowledged message is lost, and retention works for every replica"""
+        """Kafka has its topics, its quorum and every acknowledged message, and retention works for every replica"""
+        kafka_survey.expect_whole(self.kafka)
         self.traffic.stop()
         expect("lost messages", self.traffic.read_back()[0], 0)
         print(f"  all {self.traffic.confirmed} acknowledged messages are there", flush=True)
@@ -171,25 +168,21 @@ class Trial:
 
     def drains_with_agents(self) -> None:
         """agents drain two disks, partly to other brokers, although the broker and its agent restart"""
-        first, _, third = self.kafka.disks["n2"]
-        self.agents.run("drain", "n2", "--disk", first, "--disk", third, at="n1")
+        first, _, third = self.kafka.disks("n2")
+        self.agents.run("drain", "n2", *self.kafka.disk_options(first, third), at="n1")
         wait_until("a move", lambda: any(each.get("work") == "running" for each in self.facts()), 120)
         self.agents.children["n2"].kill()
-        self.restart("n2")
+        self.kafka.restart("n2")
         self.agents.start("n2")
         self.agents.wait_for_report("n2")
-        self.agents.run("drain", "n2", "--disk", first, "--disk", third, "--wait", "--timeout", "6m", at="n1")
+        self.with_agents.drain("n2", [first, third])
         wait_until("the throttles to go", lambda: "throttled" not in str(self.kafka.group_settings("n1")), 30)
         self.expect_rest(first, third)
-        self.agents.run("uncordon", "n2", "--disk", first, "--disk", third, at="n1")
+        self.with_agents.run("uncordon", "n2", *self.kafka.disk_options(first, third))
 
-    def rebuilds_with_agents(self) -> None:
-        """agents rebuild the replicas of a failed disk"""
-        disk = self.kafka.disks["n3"][2]
-        self.fail("n3", disk)
-        self.agents.run("drain", "n3", "--disk", disk, "--wait", "--timeout", "6m", at="n1")
-        wait_until("the throttles to go", lambda: "throttled" not in str(self.kafka.group_settings("n1")), 30)
-        self.expect_rest(disk)
+    def replaces_with_agents(self) -> None:
+        """agents rebuild the replicas of a failed disk, and fill a new one that has its path"""
+        self.replace_failed_disk(self.with_agents, "n3.third")
 
     def facts(self) -> list[Json]:
         """What each agent says of its disks."""
@@ -198,8 +191,10 @@ class Trial:
 
 # For each cluster: the seconds after which it deletes an old copy, and its tests. Each goes on from the one before.
 PARTS: dict[str, tuple[int, list[Callable[[Trial], None]]]] = {
-    "commands": (60, [Trial.balances, Trial.applies_a_saved_plan, Trial.rebuilds_a_failed_disk, Trial.keeps_messages_and_retention]),
+    "commands": (60, [
+        Trial.balances, Trial.applies_a_saved_plan, Trial.applies_kafkas_files, Trial.replaces_a_failed_disk,
+        Trial.keeps_messages_and_retention]),
     "faults": (3, [
         Trial.balances, Trial.drains_to_other_brokers, Trial.cancels_at_the_second_interrupt, Trial.continues_after_a_restart_and_a_kill,
         Trial.removes_a_disk, Trial.keeps_messages_and_retention]),
-    "agents": (3, [Trial.balances_with_agents, Trial.drains_with_agents, Trial.rebuilds_with_agents, Trial.keeps_messages_and_retention])}
+    "agents": (3, [Trial.balances_with_agents, Trial.drains_with_agents, Trial.replaces_with_agents, Trial.keeps_messages_and_retention])}
