@@ -40,6 +40,7 @@ def run(row: Row, options: argparse.Namespace, folder: Path) -> int:
     """Runs one row, and writes its result into the folder."""
     muster, adapters = options.muster.resolve(), options.adapters and options.adapters.resolve()
     trial = Trial(row.set_up(list(row.features), folder, muster, adapters, NODES[:row.nodes + row.spare_hosts]), muster)
+    trial.broker.vary(options.seed)
     recovery = Recovery(trial, row)
     result = Result(steps=recovery.steps)
     errors: tuple[type[Exception], ...] = (Failure, OSError, subprocess.SubprocessError, *trial.broker.errors)
@@ -77,6 +78,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("broker", choices=["kafka", "nats", "rabbitmq"])
     parser.add_argument("--fault", action="append", help=f"run only this row, such as {', '.join(FAULTS)}")
+    parser.add_argument("--seed", type=int, default=3, help="draws how a Kafka cluster is untidy; default: 3")
     parser.add_argument("--muster", type=Path, default=ROOT / ".build/debug/muster", help="the program muster")
     parser.add_argument("--adapters", type=Path, help="a folder of adapters, such as /usr/lib/muster; default: those of this tree")
     parser.add_argument("--output", type=Path, default=ROOT / ".build/remedies", help="gets a folder with the logs of each row")

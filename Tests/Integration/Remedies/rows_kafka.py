@@ -1,12 +1,14 @@
 """Kafka's faults. Its watched group is the controller quorum."""
 import json
 import re
+import signal
 
 from confluent_kafka.admin import AdminClient, NewTopic
 
+import kafka_quirks
 from broker import Key
 from children import Failure, output, wait_until
-from kafka import JAVA, Kafka
+from kafka import JAVA
 from row import Row
 from set_up_kafka import CONTROLLER_PORT, Featured
 from trial import Trial
@@ -19,6 +21,7 @@ class Small(Featured):
     """The first three nodes are controllers, too."""
 
     queues = [("orders", str(number)) for number in range(4)]
+    offered_quirks = Featured.offered_quirks | {kafka_quirks.SHARED}
 
     def set_up(self) -> None:
         super().set_up()
@@ -63,6 +66,23 @@ def lose_controllers(trial: Trial) -> None:
         trial.restart("n1")
         wait_until("full replication", lambda: trial.is_healthy() and not any(trial.shortfalls()), 120)
     trial.lose(active, *{"n2", "n3"} - {active})
+
+
+def lose_controller_disk(trial: Trial) -> None:
+    """The controller returns with a new disk."""
+    trial.end("broker", "n3", signal.SIGKILL)
+    trial.network.wipe("n3")
+    kafka(trial).newcomers.add("n3")
+    trial.restart("n3")
+
+
+def decommission(trial: Trial) -> None:
+    """The manual's steps for a broker that is a controller and a Muster voter. `status` has the remaining ones."""
+    for command, node in [("voters set n1 n2 n4", "n1"), ("leave", "n3")]:
+        if not trial.order(command, node):
+            raise Failure(f"`muster {command}` is refused: {trial.history.orders[-1].text}")
+    trial.end("broker", "n3")
+    trial.lose("n3")
 
 
 def kill_replica(trial: Trial) -> None:
@@ -121,23 +141,29 @@ def add_controller(trial: Trial, command: str) -> None:
     """Starts a broker and controller on a new host, and runs the printed command there."""
     broker, node = kafka(trial), trial.broker.names[-1]
     broker.controllers[node] = CONTROLLER_PORT
-    trial.running["broker", node] = broker.children[node] = Kafka.launch(broker, node, "--no-initial-controllers")
-    broker.wait(node)
+    broker.newcomers.add(node)
+    trial.restart(node)
     trial.start("agent", node)
+    join_quorum(trial, command, node)
+
+
+def join_quorum(trial: Trial, command: str, node: str = "n3") -> None:
+    """Runs the printed command in the controller's working directory."""
     properties = {"CONTROLLER_PROPERTIES": str(trial.broker.directory / node / "server.properties")}
-    trial.tell(output([*trial.network.enter(node), "sh", "-c", command], trial.environment | properties))
+    trial.tell(output([*trial.network.enter(node), "sh", "-c", f"cd / && {command}"], trial.environment | properties))
 
 
 # What Kafka says
 
 
 def membership(trial: Trial) -> str:
-    """Fails unless the quorum has three running voters, and only running brokers are registered."""
+    """Fails unless the quorum has three running voters or its only one, and only running brokers are registered."""
     broker = kafka(trial)
     running = {broker.numbers[node] for node in trial.working("broker")}
     quorum = describe_quorum(trial)
     voters = sorted(voter["id"] for voter in json.loads(quorum["CurrentVoters"]))
-    if len(voters) != 3 or not running.issuperset(voters) or not 0 <= int(quorum["MaxFollowerLagTimeMs"]) < 5_000:
+    wanted = min(3, len(broker.controllers))
+    if len(voters) != wanted or not running.issuperset(voters) or not 0 <= int(quorum["MaxFollowerLagTimeMs"]) < 5_000:
         raise Failure(f"the controller quorum is incomplete: {quorum}")
     listing = [f"{broker.home}/bin/kafka-cluster.sh", "list-endpoints", "--include-fenced-brokers", "-b", broker.address("n1")]
     registered = set(map(int, re.findall(r"^\d+", output(listing, trial.environment), re.MULTILINE)))
@@ -148,7 +174,8 @@ def membership(trial: Trial) -> str:
 
 START = r"the broker on (n\d) is not responding to polls: check its log and disk space and start it"
 RECREATE_QUORUM = {"recreate them one at a time.*do it last": recreate}
-ADD_CONTROLLER = {r"start a controller .* with: (.* add-controller)": add_controller}
+ADDITION = r"start a controller .* with: (.* add-controller)"
+ADD_CONTROLLER = {ADDITION: add_controller}
 
 ROWS = [
     Row("lost-host", Small, lambda trial: trial.lose("n4"), verify=membership),
@@ -156,5 +183,11 @@ ROWS = [
     Row("dead-replica", Small, kill_replica),
     Row("full-disk", Small, fill_disk, nodes=3, manual={START: free_space_and_start}, verify=membership),
     Row("lost-watched-member", Small, lambda trial: trial.lose("n3"), nodes=3, features=DYNAMIC, manual=ADD_CONTROLLER, verify=membership),
-    Row("lost-isr", Fragile, lose_isr, nodes=3, manual={r"start a new broker with the ID (\d+)": recreate}),
+    Row("lost-isr", Fragile, lose_isr, nodes=3, manual={r"start a new broker with the ID (\d+)": recreate}, verify=membership),
+    Row("lost-dynamic-majority", Small, lose_controllers, nodes=3, features=DYNAMIC, manual=RECREATE_QUORUM, verify=membership),
+    Row(
+        "lost-static-controller", Small, lambda trial: trial.lose("n3"), nodes=3,
+        manual={r"start a new controller with the ID (\d+)": recreate}, verify=membership),
+    Row("lost-controller-disk", Small, lose_controller_disk, nodes=3, features=DYNAMIC, manual={ADDITION: join_quorum}, verify=membership),
+    Row("decommissioned-controller", Small, decommission, features=DYNAMIC, manual=ADD_CONTROLLER, verify=membership),
 ]
