@@ -1,3 +1,4 @@
+import Foundation
 import MusterAPI
 import Testing
 
@@ -30,6 +31,20 @@ import Testing
         let (steps, failure) = result("unknown", "voter")
         #expect(failure?.hasPrefix("/d2 is not empty: it holds the metadata log") == true)
         #expect(steps.contains(#"cp -av /d2/. "$NEW_DIR""#))
+    }
+
+    @Test(arguments: [("new", true), ("kept", false), ("kept/metadata", false)])
+    func theLogIsCopiedIntoNoLogDirectory(target: String, isCopied: Bool) throws {
+        let root = FileManager.default.temporaryDirectory.appending(path: "muster-removal-\(UUID())").path
+        defer { try? FileManager.default.removeItem(atPath: root) }
+        let steps = DiskRemoval.steps(for: ["old"], broker: "3", node: nil, metadata: (["old"], "voter"))
+        let copy = try #require(steps.split(separator: "\n").first { $0.contains("cp -av") })
+        let script = """
+            mkdir -p \(root)/old/__cluster_metadata-0 \(root)/kept && cd \(root) && touch kept/meta.properties
+            NEW_DIR=\(target); { \(copy); } >/dev/null
+            """
+        try Process.run(URL(filePath: "/bin/sh"), arguments: ["-c", script]).waitUntilExit()
+        #expect(FileManager.default.fileExists(atPath: "\(root)/\(target)/__cluster_metadata-0") == isCopied)
     }
 
     @Test func everyDiskThatMayHoldTheLogIsNamed() {

@@ -68,18 +68,21 @@ enum DiskRemoval {
     }
 
     /// The vote belongs to the ID in the directory's `meta.properties`. So the whole directory is copied, and never
-    /// over another one that Kafka uses.
+    /// over another one that Kafka uses. Nor into one: Kafka does not start if a log directory has a foreign folder.
     private static func logCopy(from holders: [String], isKnown: Bool) -> String {
         let (path, isOne) = (holders.joined(separator: " or "), holders.count == 1)
         let words = ["/__cluster_metadata-0", "/."].map { isOne ? ShellWord.quoted(path + $0) : #""$OLD_DIR\#($0)""# }
         let condition =
             isKnown
             ? "Copy" : "If metadata.log.dir, or else the first of log.dirs, is on \(isOne ? "that disk" : path), copy"
-        return "\(condition) the log to NEW_DIR, a new directory on the new disk or on one that stays. "
+        return "\(condition) the log to NEW_DIR: the new disk's log directory itself, or a new directory that is in no log "
+            + "directory, as for a swap in the same bay. "
             + (isOne
                 ? "If metadata.log.dir is set, use it in place of \(path)." : "OLD_DIR is that setting's directory.")
             + " Go on only if this succeeds:"
-            + command(#"ls -d \#(words[0]) && test ! -e "$NEW_DIR/meta.properties" && cp -av \#(words[1]) "$NEW_DIR""#)
+            + command(
+                #"ls -d \#(words[0]) && test ! -e "$NEW_DIR/meta.properties" && "#
+                    + #"test ! -e "$(dirname "$NEW_DIR")/meta.properties" && cp -av \#(words[1]) "$NEW_DIR""#)
     }
 
     /// The first of `log.dirs` may hold the metadata log, so a new directory comes last.
