@@ -22,8 +22,8 @@ import Testing
 
     @Test func theLastStepRefillsTheDisk() {
         let disk = DisksRecord.Disk(path: "/d 1", capacity: 1, used: 0, state: "draining", empty: true)
-        #expect(
-            DiskOption.result(of: [disk], broker: "3", node: "n3").steps.hasSuffix("muster uncordon n3 --disk '/d 1'"))
+        let steps = DiskOption.result(of: [disk], broker: "3", node: "n3").steps
+        #expect(steps.contains("muster uncordon n3 --disk '/d 1'\n8. Wait") && steps.hasSuffix("'muster plan wait'."))
         #expect(result(nil).steps.hasSuffix("'muster rebalance', both with --bootstrap-server."))
     }
 

@@ -12,7 +12,10 @@ enum DiskRemoval {
         let list = paths.joined(separator: ", ")
         let (verb, pronoun) = paths.count == 1 ? ("has", "it") : ("have", "them")
         var headline = "\(list) of broker \(id) \(verb) no replica"
-        var steps = [stop(mayVote: metadata?.kind != "copy"), cordonDeletion(broker: id), emptinessCheck(of: paths)]
+        var steps = [
+            stop(broker: id, hasAgent: node != nil, mayVote: metadata?.kind != "copy"), cordonDeletion(broker: id),
+            emptinessCheck(of: paths),
+        ]
         var settings = "In server.properties, take \(list) out of log.dirs"
         var start = "Start the broker."
         if let (holders, kind) = metadata {
@@ -30,26 +33,33 @@ enum DiskRemoval {
                     + command(#"kafka-metadata-quorum.sh --bootstrap-controller "$CONTROLLER" describe --replication"#)
             }
         }
-        steps += [settings + ".", replacement, start, refill(of: paths, node: node)]
+        steps += [settings + ".", replacement, start] + refill(of: paths, node: node)
         let numbered = steps.enumerated().map { "\($0.offset + 1). \($0.element)" }
         return (["\(headline). To remove or replace \(pronoun), as Kafka's user on that host:"] + numbered)
             .joined(separator: "\n")
     }
 
     /// An agent keeps a path empty for as long as its broker has it.
-    private static func refill(of paths: [String], node: String?) -> String {
-        let steps = "Wait for 'muster health --wait 10m', and then fill a new disk with 'muster rebalance'"
-        guard let node else { return steps + ", both with --bootstrap-server." }
+    private static func refill(of paths: [String], node: String?) -> [String] {
+        let step = "Wait for 'muster health --wait 10m', and then fill a new disk with 'muster rebalance'"
+        guard let node else { return [step + ", both with --bootstrap-server."] }
         let words = ([node] + paths.flatMap { ["--disk", $0] }).map(ShellWord.quoted).joined(separator: " ")
-        return steps + ". If it has the old path, first run: muster uncordon \(words)"
+        return [
+            "If a new disk has the old path, open it:" + command("muster uncordon \(words)"),
+            step + " and 'muster plan wait'.",
+        ]
     }
 
     private static func command(_ text: String) -> String { "\n     " + text }
 
     /// A running agent would set the cordon again.
-    private static func stop(mayVote: Bool) -> String {
-        "Stop the broker, once 'muster ok-to-stop' allows it."
-            + (mayVote ? " If it is the only controller, first stop its agent and do step 2." : "")
+    private static func stop(broker id: String, hasAgent: Bool, mayVote: Bool) -> String {
+        let check =
+            hasAgent
+            ? "'muster ok-to-stop --self --hand-over --wait 10m'"
+            : "'muster ok-to-stop \(ShellWord.quoted(id)) --wait 10m' with --bootstrap-server"
+        return "Stop the broker, once \(check) allows it."
+            + (mayVote ? " If it is the only controller, first \(hasAgent ? "stop its agent and " : "")do step 2." : "")
     }
 
     /// A broker whose cordon names a path outside `log.dirs` starts without its dynamic configs.

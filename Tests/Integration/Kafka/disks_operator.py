@@ -21,9 +21,9 @@ class Operator:
     def __init__(self, muster: Path, kafka: Mounted, agents: Agents | None = None) -> None:
         self.muster, self.kafka, self.agents = muster, kafka, agents
 
-    def run(self, *words: str, status: int = 0) -> str:
+    def run(self, *words: str, status: int = 0, on: str = "n1") -> str:
         """Runs a command of Muster's, and returns all that it prints."""
-        access = ["--socket", self.agents.path("n1")] if self.agents else ["--bootstrap-server", self.kafka.address("n1")]
+        access = ["--socket", self.agents.path(on)] if self.agents else ["--bootstrap-server", self.kafka.address("n1")]
         result = subprocess.run(
             [self.muster, *words, *access], env=self.kafka.environment | {"KAFKA_HOME": str(self.kafka.home)}, text=True, check=False,
             stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=700)
@@ -67,12 +67,12 @@ class Operator:
         variables = kafka.environment | JAVA | {
             "PATH": f"{kafka.home}/bin:{kafka.environment['PATH']}", "LOG_DIR": str(kafka.directory / name), "CLUSTER_ID": CLUSTER_ID,
             "SERVER_PROPERTIES": str(kafka.configure(name)), "CONTROLLER": kafka.controller_address(controller), "NEW_DIR": metadata}
-        if controller == name and "only controller, first stop its agent and do step 2" in steps[0][0]:
+        if controller == name and "only controller, first" in steps[0][0]:
             steps = [steps[1], steps[0], *steps[2:]]
         for text, command in steps:
             if text.startswith("Stop the broker"):
                 if controller != name:
-                    self.run("ok-to-stop", self.target(name), "--wait", "3m")
+                    self.run(*quoted_commands(text)[0], on=name)
                 kafka.halt(name)
             if f"take {', '.join(kafka.directories(old))} out of log.dirs" in text:
                 kafka.mounted[name].remove(old)
@@ -90,15 +90,18 @@ class Operator:
             if text.startswith("If this lists a replica"):
                 if old not in kafka.failed:
                     expect("the replicas on the old disk", output(["sh", "-c", command], variables), "")
+            elif command.startswith("muster uncordon"):
+                if new == old:
+                    self.run(*command.split()[1:])
             elif command:
                 output(["sh", "-c", f"cd / && {command}"], variables)       # the broker's working directory
         expect("the broker's directories", sorted(log_dirs.describe(kafka, name)), sorted(kafka.log_directories(name)))
-        self.refill(steps[-1][0], has_old_path=new == old, has_new_disk=bool(successor))
-
-    def refill(self, step: str, has_old_path: bool, has_new_disk: bool) -> None:
-        health, rebalance = (command.split() for command in re.findall(r"'muster (.*?)'", step))
-        if has_old_path and (uncordon := step.partition("first run: muster ")[2]):
-            self.run(*uncordon.split())
+        health, rebalance, *waits = quoted_commands(steps[-1][0])
         self.run(*health)
-        if has_new_disk:
-            self.run(*rebalance, "--yes")
+        if successor:
+            for words in [[*rebalance, "--yes"], *waits]:
+                self.run(*words)
+
+
+def quoted_commands(step: str) -> list[list[str]]:
+    return [command.split() for command in re.findall(r"'muster (.*?)'", step)]
