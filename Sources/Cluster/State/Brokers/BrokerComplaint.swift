@@ -101,7 +101,7 @@ package struct BrokerComplaint: Hashable, Codable, Sendable {
                 + (remedy == nil ? ": clear its cause, and restart the broker if the alarm stays" : "")
         case .failedDisk:
             "a disk of \(node) has failed (\(text)), and the node gets no new replicas: "
-                + "replace the disk, or free up space if it is full, and restart the broker"
+                + "if it is full, free up space and restart the broker; to replace it, run 'muster drain NODE --disk PATH'"
         case .fullDisk:
             "\(text) of \(node) is \(BrokerRules.Room.nearlyFullPercent) % full or more, so writes will soon fail: "
                 + "free up space, or move replicas away"
