@@ -254,9 +254,11 @@ check-page-states: lint
 	@.build/lint-web/bin/node --test Tests/Integration/Pages/page_states.mjs
 
 ## Test: test the runners and checkers of the other targets
-# Tests the runners of `make release-check`, `make search` and the known faults, and the checkers of `make torture` and `make soak`.
+# Tests the runners of `make release-check`, `make search` and the known faults, the checkers of `make torture` and `make soak`, and the
+# tool that applies the mutants.
 check-tools:
 	@python3 -B Tests/Tools/search/test_search.py
+	@python3 -B Tests/Tools/mutants/test_mutants.py
 	@python3 -B Tests/Tools/release-check/test_release_check.py
 	@/usr/bin/python3 -B -m unittest discover -s Tests/Integration/Torture
 	@python3 -B Tests/Soak/nats/test_growth.py
@@ -267,10 +269,12 @@ soak: build
 	@$(WITH_NATS) python3 -B Tests/Soak/nats .build/release/muster --minutes $(MINUTES)
 
 ## Test: check that the scenarios detect every mutant
-# Switches on the seeded bugs one by one, and runs the scenario that Tests/Mutants/findings.txt has for each. If that one passes, it
-# searches for another one. BUGS selects some.
+# Builds a copy of the sources with all edits of Tests/Mutants/Edits. Switches on the seeded bugs one by one, and runs the scenario that
+# Tests/Mutants/findings.txt has for each. If that one passes, it searches for another one. BUGS selects some.
 mutants: setup
-	MUSTER_EXTRAS=mutants $(SWIFT) build $(BUILD_OPTIONS) -c release --traits Mutants --scratch-path .build/mutants --product MusterMutants
+	@python3 -B Tests/Tools/mutants --copy
+	MUSTER_EXTRAS=mutants $(SWIFT) build $(BUILD_OPTIONS) -c release -debug-info-format none --package-path .build/mutants/package \
+		--scratch-path "$(CURDIR)/.build/mutants" --product MusterMutants
 	@.build/mutants/release/MusterMutants Simulations $(SEEDS_PER_MUTANT) $(BUGS)
 
 ## Test: fuzz the decoders
@@ -283,12 +287,13 @@ fuzz-corpus: setup
 
 ## Start: check the style of all code, and the links in the documentation
 # Checks Swift's format, the description of the API, the pages' links, and all Python, shell, Java, JavaScript and CSS files but those
-# in Tests/Tools/lint/exempt.txt. Needs PyPI and micromamba.
+# in Tests/Tools/lint/exempt.txt. Checks that the edits of the mutants still apply. Needs PyPI and micromamba.
 lint: setup-lint
 	$(SWIFT) format lint --strict --parallel --recursive $(FORMATTED)
 	@python3 -B Tests/Tools/lint
 	@Tests/Tools/describe-api --check
 	@Tests/Tools/check-links
+	@python3 -B Tests/Tools/mutants
 
 ## Start: format the Swift code
 format:

@@ -242,12 +242,17 @@ if extras.contains("bench") {
     ]
 }
 
+// Only for the copy of the package that Tests/Tools/mutants writes, which has the module `MutantSwitch`.
 if extras.contains("mutants") {
-    package.targets.append(
+    for target in package.targets where ["SWIM", "Placement", "Cluster", "Simulator"].contains(target.name) {
+        target.dependencies.append("MutantSwitch")
+    }
+    package.targets += [
+        target("MutantSwitch"),
         .executableTarget(
-            name: "MusterMutants", dependencies: ["SWIM", "Simulator"], path: "Tests/Mutants",
-            exclude: ["findings.txt"],
-            swiftSettings: swiftSettings))
+            name: "MusterMutants", dependencies: ["MutantSwitch", "Simulator"], path: "Tests/Mutants",
+            exclude: ["Edits", "findings.txt"], swiftSettings: swiftSettings),
+    ]
 }
 
 // The driver has no entry point: libFuzzer provides it, and only `make fuzz` links libFuzzer.

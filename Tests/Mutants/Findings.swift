@@ -1,5 +1,5 @@
 import Foundation
-import Simulator
+import MutantSwitch
 
 /// The file that says which scenario and seed find each seeded bug: one line with these three words for each.
 struct Findings {
@@ -23,7 +23,7 @@ struct Findings {
     mutating func store(_ finding: MutantRow.Finding, for mutant: String) throws -> Bool {
         guard self[mutant]?.scenario != finding.scenario || self[mutant]?.seed != finding.seed else { return false }
         findings[mutant] = finding
-        let lines = Simulation.mutants.compactMap { mutant in
+        let lines = Mutant.names.compactMap { mutant in
             self[mutant].map { "\(mutant) \($0.scenario) \($0.seed)\n" }
         }
         try lines.sorted().joined().write(toFile: Self.path, atomically: true, encoding: .utf8)

@@ -227,7 +227,7 @@ CHECKS = [
         idle=f"Tests/Integration/Packages/check-package {MUSTER} --only-build",
         command=f"Tests/Integration/Packages/check-package {MUSTER}"),
     Check(
-        "mutants", (SIMULATOR, SCENARIOS, "Tests/Mutants"),
+        "mutants", (SIMULATOR, SCENARIOS, "Tests/Mutants Tests/Tools/mutants"),
         idle='make mutants; git diff -- Tests/Mutants | tee "$OUT/findings.patch"'),
     Check("fuzz-corpus", (SIMULATOR, DECODERS, "Tests/Fuzz"), idle="Tests/Fuzz/run build", command="Tests/Fuzz/run replay"),
     # These three share one.
