@@ -197,6 +197,12 @@ let package = Package(
                 lifecycle,
             ],
             swiftSettings: [.swiftLanguageMode(.v6)]),
+        // The programs that the documentation of 0.8.0 shows, with a user's settings. They only have to compile. If a change
+        // breaks one of them, restore the interface that it uses.
+        .testTarget(
+            name: "DocumentedPrograms",
+            dependencies: ["Muster", "MusterClient", "SWIM", "Simulator", logging, lifecycle],
+            packageAccess: false, swiftSettings: [.swiftLanguageMode(.v6)]),
         // The files, packets, input and answers of earlier releases.
         .testTarget(
             name: "CompatibilityTests",
