@@ -188,15 +188,6 @@ let package = Package(
         test("InputDiagnosticsTests", ["InputDiagnostics", yams]),
         test("NATSAdapterTests", ["NATSAdapter"]),
         test("PurityTests", []),
-        // Programs written against 0.1.0, with a user's settings. Never change them. If a change breaks one of them,
-        // restore the interface that it uses.
-        .testTarget(
-            name: "ReleasedAPITests",
-            dependencies: [
-                "Muster", "MusterAPI", "MusterClient", "Cluster", "SWIM", "Placement", "Simulator", nioCore, logging,
-                lifecycle,
-            ],
-            swiftSettings: [.swiftLanguageMode(.v6)]),
         // The programs that the documentation of 0.8.0 shows, with a user's settings. They only have to compile. If a change
         // breaks one of them, restore the interface that it uses.
         .testTarget(

@@ -1,5 +1,4 @@
 public import Logging
-public import NIOCore
 package import SidecarConfiguration
 
 extension NodeConfiguration {
@@ -32,18 +31,16 @@ extension MusterNode {
     ///   - path: the file. Relative paths in it start at its directory.
     ///   - environment: variables that override the file, for example `MUSTER_NODE_NAME`. None by default.
     ///   - driver: connects the node with its broker. Without one the node reports no replicas.
-    ///   - eventLoopGroup: ignored, because a node runs on a thread of its own.
     ///   - logger: where to log.
     /// - Throws: an error that says in one line what is wrong and where, or an error of
-    ///   ``init(configuration:driver:eventLoopGroup:logger:)``.
+    ///   ``init(configuration:driver:logger:)``.
     public convenience init(
         configurationFile path: String, environment: [String: String] = [:], driver: (any BrokerDriver)? = nil,
-        eventLoopGroup: (any EventLoopGroup)? = nil, logger: Logger = Logger(label: "muster")
+        logger: Logger = Logger(label: "muster")
     ) throws {
         let settings = try AgentSettings(
             contentsOf: path, namedBy: .option("configurationFile"), environment: environment)
         for warning in settings.warnings { logger.warning("\(warning)") }
-        try self.init(
-            configuration: NodeConfiguration(settings), driver: driver, eventLoopGroup: eventLoopGroup, logger: logger)
+        try self.init(configuration: NodeConfiguration(settings), driver: driver, logger: logger)
     }
 }

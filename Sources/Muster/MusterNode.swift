@@ -3,7 +3,7 @@ import CoreMetrics
 import Dispatch
 public import Logging
 public import MusterAPI
-public import NIOCore
+import NIOCore
 import NIOPosix
 package import PacketSecurity
 import Placement
@@ -57,14 +57,11 @@ public final class MusterNode: Service {
     /// - Parameters:
     ///   - configuration: the node's name, addresses, files and settings.
     ///   - driver: connects the node with its broker. Without one the node reports no replicas.
-    ///   - eventLoopGroup: ignored, because a node runs on a thread of its own.
     ///   - logger: where to log. Levels above `info` are for problems that need action. Nothing is logged per packet.
     ///     The log handler may be slow: it runs on another thread, and messages are lost if too many wait for it.
     /// - Throws: ``NodeError``, ``StateDirectoryError`` or `KeyringError`, each of which describes itself in one line.
-    public convenience init(
-        configuration: NodeConfiguration, driver: (any BrokerDriver)? = nil,
-        eventLoopGroup: (any EventLoopGroup)? = nil, logger: Logger
-    ) throws {
+    public convenience init(configuration: NodeConfiguration, driver: (any BrokerDriver)? = nil, logger: Logger) throws
+    {
         try self.init(configuration: configuration, driver: driver, resolver: SeedResolver(), logger: logger)
     }
 

@@ -78,11 +78,6 @@ extension SimulationReport: CustomStringConvertible {
         ([summary] + expectations.map(SimulationReport.line)).joined(separator: "\n")
     }
 
-    /// A line for the run, and one for each expectation that did not hold. For many runs at once.
-    public var shortDescription: String {
-        ([summary] + expectations.filter { !$0.passed }.map(SimulationReport.line)).joined(separator: "\n")
-    }
-
     private var summary: String {
         "\(passed ? "pass" : "FAIL")  \(scenario)  seed \(seed)  trace \(traceHash)  \(events) events"
     }

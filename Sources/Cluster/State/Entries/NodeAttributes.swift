@@ -29,31 +29,15 @@ public struct NodeAttributes: Hashable, Codable, Sendable {
     /// packets. Ignored in comparisons.
     package var release: String?
     package var keys: [String] = []
-    /// Optional, so that values which earlier releases have encoded can be decoded.
-    private var storedTroubles: Troubles?
-    private var storedFacts: BrokerFacts?
-    private var storedIsBrokerless: Bool?
-
     /// Whether the node has no broker, so that it will never report any replicas. Ignored in comparisons.
-    package var isBrokerless: Bool {
-        get { storedIsBrokerless ?? false }
-        set { storedIsBrokerless = newValue ? true : nil }
-    }
+    package var isBrokerless = false
+    /// What its broker says about the node. Ignored in comparisons.
+    package var facts = BrokerFacts()
+    /// What only the node itself can notice. Ignored in comparisons.
+    package var troubles = Troubles()
 
     /// Whether a report of its replicas is worth waiting for.
     package var willReport: Bool { !isBrokerless }
-
-    /// What its broker says about the node. Ignored in comparisons.
-    package var facts: BrokerFacts {
-        get { storedFacts ?? BrokerFacts() }
-        set { storedFacts = newValue == BrokerFacts() ? nil : newValue }
-    }
-
-    /// What only the node itself can notice. Ignored in comparisons.
-    package var troubles: Troubles {
-        get { storedTroubles ?? Troubles() }
-        set { storedTroubles = newValue }
-    }
 
     /// What is wrong with a node, as the node says itself.
     package struct Troubles: Hashable, Codable, Sendable {

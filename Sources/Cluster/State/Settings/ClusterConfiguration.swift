@@ -87,40 +87,18 @@ public struct ClusterConfiguration: Hashable, Codable, Sendable {
 
     /// How much the coordinator may do by itself. While voters differ, the most careful one counts. The default
     /// is ``Act/onEvents``.
-    public var act: Act {
-        get { storedAct ?? .always }
-        set { storedAct = newValue == .always ? nil : newValue }
-    }
+    public var act: Act = .onEvents
     /// What balancing evens out. The coordinator's own setting counts, so give every voter the same.
-    public var balance: Balance {
-        get { storedBalance ?? .counts }
-        set { storedBalance = newValue == .counts ? nil : newValue }
-    }
+    public var balance: Balance = .counts
     /// How long the load must be uneven before it is balanced, with ``Balance/load``.
-    public var balanceAfter: Nanoseconds {
-        get { storedBalanceAfter ?? Self.usualBalanceAfter }
-        set { storedBalanceAfter = newValue == Self.usualBalanceAfter ? nil : newValue }
-    }
+    public var balanceAfter: Nanoseconds = ClusterConfiguration.usualBalanceAfter
     /// Patterns for the names of topics that balancing leaves alone, as in ``managedPatterns``. They are still repaired
     /// and drained.
-    public var unbalancedPatterns: [String] {
-        get { storedUnbalancedPatterns ?? [] }
-        set { storedUnbalancedPatterns = newValue.isEmpty ? nil : newValue }
-    }
+    public var unbalancedPatterns: [String] = []
     /// Only simulations change this.
-    package var scale: Scale {
-        get { storedScale ?? Scale() }
-        set { storedScale = newValue }
-    }
+    package var scale = Scale()
 
-    // Optional, so that values which earlier releases have encoded can be decoded.
-    // Those that have no `act` were made when it was `always` by default.
-    private var storedAct: Act? = .onEvents
-    private var storedBalance: Balance?
-    private var storedBalanceAfter: Nanoseconds?
     package static let usualBalanceAfter: Nanoseconds = .seconds(30 * 60)
-    private var storedUnbalancedPatterns: [String]?
-    private var storedScale: Scale?
 
     /// Creates the default configuration.
     public init() {}

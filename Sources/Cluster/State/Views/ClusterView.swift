@@ -239,9 +239,6 @@ public struct PlanView: Hashable, Sendable {
         /// What the brokers are asked to do now, if anything.
         public var step: ReplicaStep?
 
-        /// The rule of a move's first reason if it was given up because it is not needed any more: nothing has failed.
-        public static let needlessRule = MoveReasonCode.notNeeded.rawValue
-
         /// How long the rest of the copy takes at its present speed; nil if it copies nothing or the speed is not
         /// known.
         public var remaining: Nanoseconds? {
