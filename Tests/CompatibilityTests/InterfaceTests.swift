@@ -83,10 +83,9 @@ import Testing
         #expect(try checkAnswers(in: "interface/answers.txt") == Set(Self.forms.keys))
     }
 
-    @Test(arguments: Release.all)
+    @Test(arguments: Release.supported)
     func everyFieldOfALaterReleaseIsKept(release: Release) throws {
-        let lacking: Set = release.protocolVersion < 4 ? ["GET /v1/members/*/stop"] : []
-        #expect(try Set(Self.laterForms.keys).subtracting(checkAnswers(in: release.file("answers.txt"))) == lacking)
+        #expect(try Set(Self.laterForms.keys).subtracting(checkAnswers(in: release.file("answers.txt"))) == [])
     }
 
     private typealias Vocabulary = @Sendable (String) -> Bool

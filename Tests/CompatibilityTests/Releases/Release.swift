@@ -17,6 +17,9 @@ struct Release: Sendable, CustomTestStringConvertible {
         Release(commit: "v0.8.0", version: "0.8.0", protocolVersion: 10),
     ]
 
+    /// The releases whose agents, clients and adapters work with today's. Of the others, only the stored data has to open.
+    static let supported = all.filter { $0.protocolVersion >= 10 }
+
     static let clusterName = "recorded"
 
     var commit: String

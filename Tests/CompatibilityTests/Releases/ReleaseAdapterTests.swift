@@ -42,7 +42,7 @@ import Testing
         }
     }
 
-    @Test(arguments: Release.all)
+    @Test(arguments: Release.supported)
     func requestsKeepEveryField(release: Release) throws {
         var verbs: Set<String> = []
         for (line, _) in try exchanges(of: release) {
@@ -56,7 +56,7 @@ import Testing
         #expect(verbs.isSuperset(of: ["look", "add", "drop"]))
     }
 
-    @Test(arguments: Release.all)
+    @Test(arguments: Release.supported)
     func answersAreUnderstood(release: Release) throws {
         var looks: [BrokerLook] = []
         for (request, answer) in try exchanges(of: release) {
@@ -76,7 +76,6 @@ import Testing
         let audit = first.groups[1]
         #expect(audit.wants == 3 && audit.leader == "r3" && audit.bytes == 512)
         #expect(audit.members == ["r1", "r3", "r4"].map { .init(name: $0, lag: 0) })
-        guard release.protocolVersion >= 4 else { return }
         #expect(audit.partition == 7 && audit.prefers == "r3" && audit.votes == BrokerLook.Group.Votes.none)
     }
 }

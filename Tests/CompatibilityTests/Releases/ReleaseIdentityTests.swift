@@ -63,7 +63,7 @@ import Testing
     }
 
     /// A new process of s1 gets the packets of s2: its token, its introduction, and what it sealed for s1 alone.
-    @Test(arguments: Release.all)
+    @Test(arguments: Release.supported)
     func packetsOfAnAdmittedNodeOpen(release: Release) throws {
         let identities = try Identities(release)
         let files = try IdentityFiles(identities.configuration("s1"))

@@ -10,7 +10,7 @@ import Testing
 /// Today's code understands the packets that agents of earlier releases sent to each other.
 @Suite struct ReleasePacketTests {
     /// A new node that hears every packet of the recorded cluster knows what n1 knew.
-    @Test(arguments: Release.all)
+    @Test(arguments: Release.supported)
     func aListenerLearnsTheCluster(release: Release) throws {
         var configuration = ClusterConfiguration()
         configuration.act = .always
@@ -74,7 +74,7 @@ import Testing
     }
 
     /// Each packet that n1 received is authentic for a new process of n1, and decrypts to what libsodium alone made of it.
-    @Test(arguments: Release.all)
+    @Test(arguments: Release.supported)
     func sealedPacketsOpen(release: Release) throws {
         let n1 = PeerID(try #require(try release.identities()["n1"]))
         let keyrings = [try release.keyring("keyring"), try release.keyring("rotated")]
@@ -99,7 +99,7 @@ import Testing
             #expect(outcome == (header.flags == .handshake ? "unsolicited" : "reply"))
             versions.insert(datagram[2])
         }
-        #expect(versions == (release.protocolVersion < 4 ? [1] : [1, 2]))
+        #expect(versions == [1, 2])
     }
 }
 

@@ -9,9 +9,7 @@ import Testing
 
 /// An upgraded sidecar keeps its tags, and still knows its keys.
 @Suite struct ReleaseSidecarTests {
-    private static let releases: [Release] = Release.all.filter { $0.protocolVersion >= 10 }
-
-    @Test(arguments: releases)
+    @Test(arguments: Release.supported)
     func setAndDeletedTagsStillOverrideTheConfiguredOnes(release: Release) throws {
         let copy = try RecordedCopy(release.file("sidecar/g1"))
         defer { copy.remove() }
@@ -23,7 +21,7 @@ import Testing
         #expect(record.overridden == ["canary", "city", "empty", "query", "role"])
     }
 
-    @Test(arguments: releases)
+    @Test(arguments: Release.supported)
     func theStoredFingerprintsAcceptOnlyTheirKeyring(release: Release) throws {
         func objection(to name: String) throws -> String? {
             let (state, keyring) = (try RecordedCopy(release.file("sidecar/g1")), try RecordedCopy(release.file(name)))
