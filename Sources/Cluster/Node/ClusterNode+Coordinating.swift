@@ -56,7 +56,6 @@ extension ClusterNode {
             coordinator!.inherited.update(to: newestPlan())
         }
         let (voters, majority) = (election.electorate.compactMap { $0 }, election.candidate.majority)
-        let isCurrent = everybodyReads(version: ProtocolVersion.evidence)
         let own = observer.memory.creators
         let others = replication.state.creators(rememberedBy: 1, of: voters)
         coordinator!.situation.creators = own + others.filter { !own.contains($0) }
@@ -64,8 +63,7 @@ extension ClusterNode {
         coordinator!.situation.quotas = polledBroker?.quotas
         coordinator!.situation.usesAdapter = polledBroker != nil
         if let look = polledBroker?.look { coordinator!.nodeEvents.note(look) }
-        coordinator!.situation.rememberedCreators =
-            isCurrent ? replication.state.creators(rememberedBy: majority, of: voters) : nil
+        coordinator!.situation.rememberedCreators = replication.state.creators(rememberedBy: majority, of: voters)
     }
 
     /// Passes on to the other parts of the node what a tick has found.
@@ -105,10 +103,7 @@ extension ClusterNode {
     private func audience(force: Bool) -> CoordinatorTick.Audience {
         let floor = force ? nil : replication.state.owner(local)?.tenure?.floor
         return CoordinatorTick.Audience(
-            readsGoals: everybodyReads(version: ProtocolVersion.goal),
-            readsRefusals: everybodyReads(version: ProtocolVersion.evidence),
-            floor: floor ?? replication.state.lastVersion, readsStalls: everybodyReads(version: ProtocolVersion.stall),
-            readsProgress: everybodyReads(version: ProtocolVersion.progress),
+            floor: floor ?? replication.state.lastVersion,
             readsAcceptance: everybodyReads(version: ProtocolVersion.acceptance))
     }
 }

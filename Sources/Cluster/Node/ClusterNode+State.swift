@@ -70,9 +70,7 @@ extension ClusterNode {
     }
 
     private mutating func publishMemory(force: Bool = false, at now: Instant) {
-        let withCreators = !observer.memory.creators.isEmpty && everybodyReads(version: ProtocolVersion.evidence)
-        let pages = observer.takeMemoryPages(
-            withCreators: withCreators, lastVersion: replication.state.lastVersion, force: force)
+        let pages = observer.takeMemoryPages(lastVersion: replication.state.lastVersion, force: force)
         replication.publish(pages, at: now)
     }
 

@@ -118,11 +118,10 @@ public struct ClusterNode: ~Copyable {
             state.publish(StateKey(.attributes), payload, value: value)
         }
         // Restored orders are published before any other node is asked. Their age is set at the first call, which
-        // brings the current time. Topics follow once it is known that every member reads them.
-        let oldest = NodeAttributes.firstProtocolVersion
-        _ = state.publish(orders.takePages(readableIn: oldest, lastVersion: state.lastVersion, at: nil))
+        // brings the current time. Newer kinds follow once it is known that every member reads them.
+        _ = state.publish(orders.takePages(readableIn: ProtocolVersion.oldest, lastVersion: state.lastVersion, at: nil))
         observer.restore(restored.memory, observations: times.observations, into: &state)
-        _ = state.publish(observer.takeMemoryPages(withCreators: false, lastVersion: state.lastVersion))
+        _ = state.publish(observer.takeMemoryPages(lastVersion: state.lastVersion))
         membership.stateDigest = state.digest
         replication = Replication(configuration, state: state)
         updateDeadline()

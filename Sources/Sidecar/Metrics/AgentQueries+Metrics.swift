@@ -163,7 +163,7 @@ extension AgentQueries {
                     .init(
                         labels: [
                             .init(name: "version", value: MusterVersion.current),
-                            .init(name: "protocol_min", value: "\(NodeAttributes.firstProtocolVersion)"),
+                            .init(name: "protocol_min", value: "\(ProtocolVersion.oldest)"),
                             .init(name: "protocol_max", value: "\(NodeAttributes.currentProtocolVersion)"),
                         ], value: 1)
                 ]),

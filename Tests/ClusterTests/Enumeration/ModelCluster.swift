@@ -82,7 +82,7 @@ struct ModelCluster {
         let input = CoordinatorTick.Input(
             state: state, members: entries, directives: DirectiveRegister(),
             voterObservations: VoterObservations(quorum: 1), hasQuorum: true, changes: .surveyed)
-        _ = coordinator.tick(input, for: .init(readsGoals: true, readsRefusals: true, floor: 0))
+        _ = coordinator.tick(input, for: .init(floor: 0))
         check("the broker's own change") { $0.model.advance() }
         for step in coordinator.steps { check("\(step.action)") { $0.perform(step) } }
     }

@@ -69,33 +69,6 @@ import Testing
         #expect(harness.run(atMost: .seconds(60)) { harness.shortfall == nil })
     }
 
-    /// A node of an earlier release drops a whole packet if it cannot read one entry of it.
-    @Test func whoCannotReadThemIsToldNothing() throws {
-        let harness = try settled(seed: 153)
-        func told() -> Bool {
-            let owner = harness.nodes[0].brain.replication.state.owner(harness.nodes[0].id)
-            return (owner?.pages(.directivePages) ?? []).contains { entry in
-                guard case .directivePages(let records) = entry.payload else { return false }
-                return records.contains { $0.topic != nil }
-            }
-        }
-        func speak(_ version: Int) {
-            let now = harness.now
-            harness.nodes[3].brain.describeItself(at: now) { $0.protocolVersion = version }
-            harness.run(for: .seconds(5))
-        }
-        speak(2)
-        #expect(harness.order(0) { $0.declare(topics, at: $1, into: &$2) }?.text.hasPrefix("d runs an older") == true)
-        speak(3)
-        #expect(harness.order(0) { $0.declare(topics, at: $1, into: &$2) } == nil)
-        #expect(told())
-        speak(2)
-        #expect(!told())
-        speak(3)
-        #expect(told())
-        #expect(harness.nodes.allSatisfy { $0.malformed == 0 })
-    }
-
     @Test func aTopicIsReadAsItWasWritten() throws {
         var topic = TopicDeclaration(name: "orders", partitions: 24, replicationFactor: 3)
         topic.constraints = [

@@ -41,13 +41,19 @@ import Testing
             harness.run(atMost: .seconds(20)) { harness.view(of: 2).coordination.coordinator == harness.nodes[3].id })
     }
 
-    @Test func votersStayWhileAMemberIsTooOld() throws {
+    @Test func aMemberBefore080IsReported() throws {
         let harness = try ReplacementTests.settled(seed: 306)
-        for (version, rule) in [(ProtocolVersion.standing - 1, "older-release"), (ProtocolVersion.standing, nil)] {
+        func warnings(whileSpeaking version: Int) -> [String] {
             harness.nodes[4].brain.describeItself(at: harness.now) { $0.protocolVersion = version }
             harness.run(for: .seconds(3))
-            #expect(give(.voters(["a", "b", "d"]), harness) == rule)
+            return harness.view(of: 0).warnings.filter { $0.rule == "older-release" }.map(\.text)
         }
+        let text =
+            "e runs a release before 0.8.0, which drops this agent's reports and operations: upgrade Muster there now, "
+            + "or stop the agent until you do"
+        #expect(warnings(whileSpeaking: 1) == [text])
+        #expect(warnings(whileSpeaking: 9) == [text])
+        #expect(warnings(whileSpeaking: 10) == [])
     }
 
     @Test func whatOnlyTheBrokerCanDoIsRefusedWithItsCommand() {

@@ -132,7 +132,7 @@ struct Workbench {
     /// How many pages of moves have to be published.
     mutating func toldPages() -> Int {
         coordinator.showProgress(Brakes())
-        let audience = CoordinatorTick.Audience(readsGoals: true, readsRefusals: true, floor: 0)
+        let audience = CoordinatorTick.Audience(floor: 0)
         return coordinator.takePages(force: false, for: audience, at: now).count { $0.key.kind == .moves }
     }
 

@@ -8,7 +8,7 @@ extension Coordinator {
     /// - Parameter force: whether to publish everything, changed or not.
     mutating func takePages(force: Bool, for audience: CoordinatorTick.Audience, at now: Instant) -> [Publication] {
         if force { publisher.noteAll() }
-        var pages = publisher.needsSteps(for: audience) ? publisher.publish(steps, for: audience) : []
+        var pages = publisher.haveStepsChanged ? publisher.publish(steps) : []
         let (change, refusals) = (publisher.planChange, refusalPages())
         if change != .none {
             let moves = takeMoves(all: change == .all)
@@ -16,7 +16,7 @@ extension Coordinator {
         }
         if change == .all { pages += refusals }
         pages += publisher.publish(holds.filter(audience.reads), force: force, at: now)
-        pages += publisher.publish(audience.readsRefusals ? approvals.proposal : nil, force: force)
+        pages += publisher.publish(approvals.proposal, force: force)
         return [publisher.announcement(of: target, refusalPages: refusals.count, floor: audience.floor)] + pages
     }
 

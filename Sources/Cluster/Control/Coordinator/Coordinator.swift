@@ -141,7 +141,7 @@ struct Coordinator: Codable {
         decide(input)
         let (now, proposal) = (situation.now, approvals.proposal?.summary)
         let hasChanged = holds != oldHolds || proposal != proposed || publisher.hasChanges(at: now)
-        guard hasChanged || publisher.isOutdated(for: audience, proposal: proposal) else {
+        guard hasChanged || !publisher.hasPublished(proposal) else {
             return CoordinatorTick.Outcome(hasChanged: false, pages: [])
         }
         let pages = takePages(force: false, for: audience, at: now)

@@ -20,27 +20,13 @@ package final class CoordinatorTick: Sendable {
 
     /// What every member can read, and where the tenure's versions begin.
     struct Audience {
-        /// Whether every member can read the goal of a step. Members of 0.1.0 cannot.
-        var readsGoals: Bool
-        /// Whether every member can read ``Hold/refused(name:_:_:until:)``, and proposals.
-        var readsRefusals: Bool
         /// Versions below this are from an earlier tenure.
         var floor: UInt64
-        /// Whether every member can read the holds of ``ProtocolVersion/stall``.
-        var readsStalls = true
-        /// The same for ``ProtocolVersion/progress``.
-        var readsProgress: Bool = true
-        /// The same for ``ProtocolVersion/acceptance``.
+        /// Whether every member can read the holds of ``ProtocolVersion/acceptance``.
         var readsAcceptance: Bool = true
 
         func reads(_ hold: Hold) -> Bool {
-            switch hold {
-            case .refused: readsRefusals
-            case .stalled, .arriving: readsStalls
-            case .starving, .unmeasured: readsProgress
-            case .stalledLink: readsAcceptance
-            default: true
-            }
+            if case .stalledLink = hold { readsAcceptance } else { true }
         }
     }
 

@@ -32,8 +32,6 @@ struct PlanPublisher: Codable {
     private var progress = Progress()
 
     private var stepPages = Pager<StepPage>(empty: StepPage())
-    /// Whether the published steps include their goals.
-    private var hasPublishedGoals = true
     private var movePages: Pager<MovePage>
     private var holdPages = HoldPages()
     /// The proposal that was published last, and the number of its pages.
@@ -72,23 +70,14 @@ struct PlanPublisher: Codable {
     /// Whether steps or moves have changed, or the holds' remaining times are due again.
     func hasChanges(at now: Instant) -> Bool { haveStepsChanged || planChange != .none || holdPages.isStale(at: now) }
 
-    /// Whether the members now read more or less than was published.
-    func isOutdated(for audience: CoordinatorTick.Audience, proposal: ProposalSummary?) -> Bool {
-        hasPublishedGoals != audience.readsGoals || self.proposal != (audience.readsRefusals ? proposal : nil)
-    }
-
-    func needsSteps(for audience: CoordinatorTick.Audience) -> Bool {
-        haveStepsChanged || hasPublishedGoals != audience.readsGoals
-    }
+    func hasPublished(_ proposal: ProposalSummary?) -> Bool { self.proposal == proposal }
 
     // MARK: - Pages
 
     /// Replaces all steps. Returns the pages that have changed.
-    mutating func publish(_ steps: [ReplicaStep], for audience: CoordinatorTick.Audience) -> [Publication] {
+    mutating func publish(_ steps: [ReplicaStep]) -> [Publication] {
         assert(steps.allSatisfy { $0.epoch == epoch && $0.generation <= lastStep }, "a step is from another tenure")
-        (haveStepsChanged, hasPublishedGoals) = (false, audience.readsGoals)
-        var steps = steps
-        if !audience.readsGoals { for index in steps.indices { steps[index].goal = nil } }
+        haveStepsChanged = false
         return stepPages.update(steps.filter { stepPages.accepts($0) }).map { change in
             let page = stepPages.pages[change.page]
             return (StateKey(.steps, page: UInt16(change.page)), .steps(page.elements), page.encoded())

@@ -28,13 +28,11 @@ extension ClusterView {
     /// Whether `muster voters set` would be accepted now.
     func accepts(voters names: [String], isForced: Bool) -> Bool {
         guard !isCatchingUp, isForced || (isCoordinated && nextVoters == nil) else { return false }
-        let running = members.filter(\.member.state.isPresent)
-        let chosen = running.filter { names.contains($0.member.name) }
+        let chosen = members.filter { $0.member.state.isPresent && names.contains($0.member.name) }
         guard isForced || act != .never || chosen.contains(where: { $0.attributes?.shared.act == .never }) else {
             return false
         }
         return chosen.allSatisfy { $0.member.state == .alive }
-            && running.allSatisfy { $0.protocolVersion ?? 0 >= ProtocolVersion.standing }
     }
 }
 
@@ -259,7 +257,7 @@ private struct Advisor {
         case .votersShareARack: voters.remedy(warning.rule)
         // Their texts say what to do.
         case .copiesUnthrottled, .diskFull, .shutdownScheduled, .nodeStillCounted, .racksChanged, .racksDiffer,
-            .rackLossStopsWrites, .diskMovesFail, .stateNotWritten, .brokerVersion,
+            .rackLossStopsWrites, .diskMovesFail, .stateNotWritten, .brokerVersion, .olderRelease,
             .votersDiffer, .topicsDiffer, .placementDiffers, nil:
             nil
         }

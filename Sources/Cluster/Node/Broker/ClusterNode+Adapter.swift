@@ -134,9 +134,7 @@ extension ClusterNode {
 
     /// Tells the other members that this node's reports may be out of date.
     private mutating func noteOverduePoll(beganAt: Instant, at now: Instant) {
-        guard polledBroker?.hasLooked(since: beganAt) == false, !isSilent,
-            everybodyReads(version: ProtocolVersion.overdue)
-        else { return }
+        guard polledBroker?.hasLooked(since: beganAt) == false, !isSilent else { return }
         polledBroker?.overduePollAt = beganAt
         let complaint = BrokerComplaint(.overduePoll, text: "\((now - beganAt) / .seconds(1)) s")
         describeItself(at: now) { attributes in
@@ -187,7 +185,7 @@ extension ClusterNode {
     @discardableResult
     private mutating func reportPolledGroups(at now: Instant) -> [ReplicaReport]? {
         let steps = inbox.steps
-        let version = reportVersion
+        let version = commonVersion
         polledBroker?.keepRefusals(of: steps)
         polledBroker?.untold.version = version
         switch polledBroker?.takeReports() {
@@ -201,12 +199,11 @@ extension ClusterNode {
     }
 
     private mutating func takeTurns(at now: Instant) -> [Turn] {
-        var steps = inbox.steps.filter { $0.leader == local }
+        let steps = inbox.steps.filter { $0.leader == local }
         guard !steps.isEmpty, polledBroker?.isPassOver == false else {
             polledBroker?.isPassOver = true
             return []
         }
-        if steps.contains(where: { $0.goal == nil }) { addGoals(to: &steps, at: now) }
         let turns: [Turn]
         do {
             let cluster = surroundings(at: now)
@@ -222,17 +219,6 @@ extension ClusterNode {
         let cluster = surroundings(at: now)
         return steps.compactMap { step in
             polledBroker?.outcome(of: step, in: cluster, at: now).map { Turn(step: step, outcome: $0) }
-        }
-    }
-
-    /// Coordinators of earlier releases publish the plan separately from the steps, and either may arrive first.
-    private func addGoals(to steps: inout [ReplicaStep], at now: Instant) {
-        let (roster, epoch) = (roster, highestTenure(hasPlan: true)?.tenure.epoch)
-        var planned: [PartitionID: Move] = [:]
-        for open in publishedMoves ?? [] where !open.state.isOver { planned[open.partition] = open.move }
-        for index in steps.indices where steps[index].goal == nil {
-            let step = steps[index]
-            steps[index].goal = step.goal(by: step.epoch == epoch ? planned[step.partition] : nil, roster)
         }
     }
 
@@ -273,21 +259,5 @@ extension ClusterNode {
             recoverAfter: configuration.recoverAfter,
             resizes: Resizes(orders.directives), retention: configuration.membership.retention,
             directives: orders.directives)
-    }
-}
-
-extension ReplicaStep {
-    /// The goal that follows from the move of the plan; nil if the move or one of its nodes is unknown.
-    func goal(by move: Move?, _ roster: Roster) -> Goal? {
-        guard let move else {
-            guard case .transferLeader(let heir) = action else { return nil }
-            return Goal(voters: expectedVoters, leader: heir)
-        }
-        let (added, removed) = (move.add.compactMap(roster.id(named:)), move.remove.compactMap(roster.id(named:)))
-        guard added.count == move.add.count, removed.count == move.remove.count else { return nil }
-        let staying = expectedVoters.filter { !removed.contains($0) }
-        return Goal(
-            voters: staying + added.filter { !staying.contains($0) },
-            leader: move.leaderAfter.flatMap(roster.id(named:)))
     }
 }

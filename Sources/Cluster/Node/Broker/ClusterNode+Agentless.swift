@@ -19,21 +19,10 @@ extension ClusterNode {
         statistics.rejectedReports = replication.rejectedReports
     }
 
-    /// The newest protocol version with other reports that every member reads.
-    var reportVersion: Int {
-        let versions = [
-            ProtocolVersion.acceptance, ProtocolVersion.progress, ProtocolVersion.restart, ProtocolVersion.standing,
-            ProtocolVersion.evidence,
-            ProtocolVersion.voting, 2,
-        ]
-        return versions.first { everybodyReads(version: $0) } ?? 1
-    }
-
     /// The reports as every member can read them.
     private func readable(_ reports: [ReplicaReport]) -> [ReplicaReport] {
-        let (version, local) = (reportVersion, local)
-        let isPlain = version == ProtocolVersion.restart && reports.allSatisfy { !$0.tellsInSync }
-        return isPlain ? reports : reports.map { $0.readable(inVersion: version, of: local) }
+        let (version, local) = (commonVersion, local)
+        return reports.map { $0.readable(inVersion: version, of: local) }
     }
 
     /// The local broker is gone, or does not answer.
@@ -51,8 +40,7 @@ extension ClusterNode {
     /// - Complexity: O(brokers that are seen), and O(members) if the agent of any of them is missing
     mutating func publishAgentless(at now: Instant, force: Bool = false) {
         guard !isSilent else { return }
-        var brokers = observer.agentlessBrokers(membership, at: now)
-        if !brokers.isEmpty, !everybodyReads(version: ProtocolVersion.agentless) { brokers = [] }
+        let brokers = observer.agentlessBrokers(membership, at: now)
         let pages = observer.takePages(of: brokers, lastVersion: replication.state.lastVersion, force: force)
         replication.publish(pages, at: now)
     }

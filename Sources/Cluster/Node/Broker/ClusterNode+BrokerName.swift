@@ -30,19 +30,13 @@ extension ClusterNode {
         endInput(at: now, into: &effects)
     }
 
-    /// Changes the attributes that this node publishes. Publishes nothing if they stay the same. Troubles and facts
-    /// wait until every member reads them.
+    /// Changes the attributes that this node publishes. Publishes nothing if they stay the same.
     mutating func describeItself(at now: Instant, _ change: (inout NodeAttributes) -> Void) {
         let reference = StateEntry.Reference(owner: local, key: StateKey(.attributes))
         guard configuration.publishesAttributes, let former = replication.state.attributes(of: local) else { return }
         var attributes = former
         change(&attributes)
-        if attributes.troubles != former.troubles || attributes.facts != former.facts {
-            guard !isSilent else { return }
-            if !everybodyReads(version: ProtocolVersion.evidence) {
-                (attributes.troubles, attributes.facts) = (NodeAttributes.Troubles(), BrokerFacts())
-            }
-        }
+        if isSilent, attributes.troubles != former.troubles || attributes.facts != former.facts { return }
         let value = attributes.encoded()
         guard value != replication.state.entry(reference)?.value,
             let payload = try? StatePayload(.attributes, from: value)

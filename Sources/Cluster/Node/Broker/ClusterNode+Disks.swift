@@ -32,7 +32,7 @@ extension ClusterNode {
             directives.active(.cancellation(partition)).map { order in !records.contains { $0.isNewer(than: order) } }
                 ?? false
         }
-        let mayStart = mayActByItself(at: now) && everybodyReads(version: ProtocolVersion.disks)
+        let mayStart = mayActByItself(at: now)
         let cluster = DiskKeeper.Circumstances(
             permission: isCancelled(nil) ? .cancel : mayStart ? .start : .finish, isApproved: isBalancingApproved,
             patience: min(act, configuration.act) == .always ? configuration.balanceAfter : nil,
@@ -49,7 +49,7 @@ extension ClusterNode {
         if !removesThrottles || highestTenure() == nil { keeper.due = nil }
         if keeper.due?.rate != nil { polledBroker?.hasThrottled = true }
         diskKeeper = keeper
-        return everybodyReads(version: ProtocolVersion.disks) ? keeper.facts : nil
+        return keeper.facts
     }
 
     /// The moves of a broker that does not answer must hold up neither other nodes nor an approval.
@@ -153,8 +153,7 @@ extension ClusterNode {
 
     func objection(to order: DiskOrder) -> Reason? {
         let isAll = !order.isDrain && order.disk.path == DiskName.all
-        if let reader = firstReader(below: order.isDrain || isAll ? ProtocolVersion.acceptance : ProtocolVersion.disks)
-        {
+        if order.isDrain || isAll, let reader = firstReader(below: ProtocolVersion.acceptance) {
             return ObjectionCode.olderRelease.reason("\(reader) runs an earlier release: upgrade it first")
         }
         guard let id = membership.presentMember(named: order.disk.node) else {

@@ -16,7 +16,7 @@ extension ClusterNode {
 
     /// The complaints as every member can read them.
     func readable(_ complaints: [BrokerComplaint]) -> [BrokerComplaint] {
-        complaints.compactMap { $0.readable(inVersion: reportVersion) }
+        complaints.compactMap { $0.readable(inVersion: commonVersion) }
     }
 
     /// The node's failure domains: those of its settings, or else its broker's rack.

@@ -108,7 +108,8 @@ extension ClusterNode {
         guard list.electorates.allSatisfy({ haveConfirmed($0) }) else { return }
         if orders.commitVoters(at: now) {
             keepDirectives(isOwn: true, at: now, into: &effects)
-        } else if list.isJoint || (wanted != list.voters && mayJoin(wanted)) {
+        } else if list.isJoint || (wanted != list.voters && isMajorityPresent(wanted)) {
+            // A joint list would leave no coordinator while the majority of the new voters is away.
             adopt(list.step(towards: wanted).written(in: epoch), at: now, into: &effects)
         } else if let record = orders.directives.active(.voters), let ending = ending(of: record, at: now) {
             _ = orders.end(record, because: ending, at: now)
@@ -121,7 +122,7 @@ extension ClusterNode {
         guard record.voters != election.list.voters else { return EndingCode.done.reason("these are the voters") }
         // Otherwise the voters would change whenever these members return, maybe months later.
         guard coordinator?.hasPlanned == true, record.age(at: now) >= Self.voterPatience else { return nil }
-        return EndingCode.void.reason("most of these members are down, or one runs an earlier release")
+        return EndingCode.void.reason("most of these members are down")
     }
 
     /// Whether a majority of some voters has saved this coordinator's list, and all its orders.
@@ -131,11 +132,6 @@ extension ClusterNode {
             membership.presentMember(named: name).flatMap(replication.state.attributes(of:))?.shared.statement == own
         }
         return count >= names.count.majority
-    }
-
-    /// A joint list would leave no coordinator while the majority of the new voters is away.
-    private func mayJoin(_ wanted: [String]) -> Bool {
-        isMajorityPresent(wanted) && everybodyReads(version: ProtocolVersion.standing)
     }
 
     // MARK: - Refusals

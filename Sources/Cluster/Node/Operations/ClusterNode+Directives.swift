@@ -61,16 +61,10 @@ extension ClusterNode {
     /// Publishes the directives that have changed, or all of them if forced.
     mutating func publishDirectives(at now: Instant, force: Bool = false) {
         guard !isSilent else { return }
-        let needed = orders.directives.firstVersion
-        let versions = [
-            ProtocolVersion.acceptance, ProtocolVersion.disks, ProtocolVersion.reboot, ProtocolVersion.restart,
-            ProtocolVersion.standing, ProtocolVersion.evidence,
-            ProtocolVersion.topic,
-        ]
-        let version = versions.first { $0 <= needed && everybodyReads(version: $0) }
+        let version = orders.directives.firstVersion > ProtocolVersion.oldest ? commonVersion : ProtocolVersion.oldest
         let dormancy = dormancy(at: now)
         let pages = orders.takePages(
-            readableIn: version ?? NodeAttributes.firstProtocolVersion, lastVersion: replication.state.lastVersion,
+            readableIn: version, lastVersion: replication.state.lastVersion,
             force: force, dormancy: dormancy, at: now)
         replication.publish(pages, at: now)
     }

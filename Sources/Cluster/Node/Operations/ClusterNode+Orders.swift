@@ -44,9 +44,6 @@ extension ClusterNode {
         guard !election.candidate.voters.isEmpty else {
             return ObjectionCode.noVoters.reason("no voters are configured in 'cluster.voters'")
         }
-        if let reader = firstReader(below: ProtocolVersion.standing) {
-            return ObjectionCode.olderRelease.reason("\(reader) runs a release before 0.4.0: upgrade it first")
-        }
         if let refusalToSave { return refusalToSave }
         guard orders.directives.hasRoom(for: 1) else {
             return ObjectionCode.tooManyDirectives.reason("too many operations are active: end some first")

@@ -59,10 +59,6 @@ extension ClusterNode {
                 "no voters are configured in 'cluster.voters', so no node can place topics")
         }
         if let refusal = refusalToAct ?? refusalToSave { return refusal }
-        if let reader = firstReader(below: ProtocolVersion.topic) {
-            return ObjectionCode.olderRelease.reason(
-                "\(reader) runs an older release, which does not support 'muster topics set': upgrade it first")
-        }
         for topic in topics {
             guard PartitionID(topic: topic.name, index: 0).isReplicable else {
                 return ObjectionCode.badName.reason("invalid topic name")

@@ -16,6 +16,8 @@ extension ClusterNode {
         let present = members.filter { $0.member.state.isPresent }
         let counted = members.filter { $0.member.state.isPresent || parts[$0.member.id]?.replicas ?? 0 > 0 }
         var warnings = RackConflict.first(among: counted.map { ($0.member.name, $0.attributes) }).map { [$0] } ?? []
+        let old = NameList(present.filter { $0.protocolVersion ?? .max < ProtocolVersion.oldest }.map(\.member.name))
+        if old.count > 0 { warnings.append(ClusterWarning.olderRelease(old).reason) }
         let full = NameList(present.filter { $0.attributes?.facts.room == 0 }.map(\.member.name))
         if full.count > 0 {
             warnings.append(ClusterWarning.diskFull(full, percent: Int(RoomWatch.fullestPercent)).reason)

@@ -57,10 +57,7 @@ extension ClusterNode {
         }
         guard roll.isRestarted else { return progress.state == .ready ? .mayRestart : .recovering }
         switch progress.state {
-        case .ready:
-            // An agent of 0.4.0 says this until its broker is well.
-            return attributes.protocolVersion ?? 0 >= ProtocolVersion.restart ? .awaitingRestart : .recovering
-        case .shutdownScheduled:
+        case .ready, .shutdownScheduled:
             return .awaitingRestart
         case .restarted:
             return .recovering

@@ -97,7 +97,7 @@ extension ClusterNode {
     /// Whether the node has restarted in this turn, or in the one that it resumes.
     private mutating func verifyRestart(_ turn: inout RollTurn, of roll: Roll, at now: Instant) -> Bool {
         guard roll.isRestarted || ownRestart?.token == roll.token else { return false }
-        // Without a record another agent has begun the turn: one of 0.4.0, or one whose state is lost.
+        // Without a record the turn was begun by an agent whose state is lost.
         var record = ownRestart ?? RestartRecord(node: roll.node, token: roll.token, bootEpoch: .max)
         if roll.needsReboot, record.hostBoot == nil { return false }
         guard !record.evidence.showsRestart else { return true }

@@ -59,12 +59,7 @@ package struct BrokerComplaint: Hashable, Codable, Sendable {
 
     /// The same for members with an earlier protocol, which would take what they do not know for a tag.
     func readable(inVersion version: Int) -> BrokerComplaint? {
-        if kind == .fullDisk, version < ProtocolVersion.acceptance { return nil }
-        if kind == .lateBroker, version < ProtocolVersion.progress {
-            return BrokerComplaint(.unseen, text: "the slow broker \(text)")
-        }
-        guard version < ProtocolVersion.standing else { return self }
-        return kind.isAboutGroup ? nil : BrokerComplaint(kind, text: text)
+        kind == .fullDisk && version < ProtocolVersion.acceptance ? nil : self
     }
 
     /// Whether it is about groups that still count a former member as a voter.

@@ -17,9 +17,7 @@ import SWIM
 /// still; 2: it has risen lately; 8: there is none; and its value. With 4 the sole copies follow, with 16 the
 /// replica's disk, and with 32 the members that do not vote yet. The flags come after that.
 ///
-/// Nodes with protocol 1 know only the first flag, those with protocol 2 or 3 the first four, and those with protocol 4
-/// all but the last. Those with protocol 5 do not know the minimum, and those with protocol 6 nothing after it.
-/// The position needs protocol 9, and what follows it protocol 11.
+/// What follows the position needs protocol 11.
 struct ReplicaPage: StatePage, Codable {
     private(set) var elements: [ReplicaReport] = []
     private(set) var size = 4
@@ -265,23 +263,6 @@ extension ReplicaReport: PageElement {
         report.soleCopies = nil
         report.disk = nil
         report.nonVoters = nil
-        guard version < ProtocolVersion.progress else { return report }
-        report.position = nil
-        guard version < ProtocolVersion.restart else { return report }
-        report.copyStopsWrites = nil
-        report.surplusVoters = nil
-        guard version < ProtocolVersion.standing else { return report }
-        report.minInSync = nil
-        guard version < ProtocolVersion.evidence else { return report }
-        (report.peers, report.traffic) = (nil, nil)
-        guard version < ProtocolVersion.voting else { return report }
-        report.votesAtOnce = votesAtOnce
-        report.preferredLeader = nil
-        report.upcomingVoters = []
-        guard version < 2 else { return report }
-        report.votesAtOnce = false
-        report.wantedReplicas = nil
-        report.refusal = nil
         return report
     }
 

@@ -17,23 +17,17 @@ extension DirectiveEntry {
         case cancel = 7
         case rollback = 8
         case confirm = 9
-        /// Only for members that speak version 3.
         case topic = 10
-        /// Only for members that speak version 5.
         case backfill = 11
         case approval = 12
-        /// Only for members that speak version 6.
         case voters = 13
         case roll = 14
         case failback = 15
         case resize = 16
         case rivalry = 17
-        /// Only for members that speak version 7.
         case restart = 18
-        /// Only for members that speak version 8.
         case rebootingRoll = 19
         case reboot = 20
-        /// Only for members that speak version 10.
         case disk = 21
         /// Only for members that speak version 11.
         case acceptedLoss = 22

@@ -69,13 +69,10 @@ struct DirectiveEntry: Hashable, Codable {
     /// The first protocol version in which members read it.
     var firstVersion: Int {
         switch content {
-        case .directive, .loss: NodeAttributes.firstProtocolVersion
-        case .topic: ProtocolVersion.topic
-        case .backfill, .approval: ProtocolVersion.evidence
-        case .voters, .failback, .resize, .rivalry, .newRack: ProtocolVersion.standing
+        case .directive, .loss, .topic, .backfill, .approval, .voters, .failback, .resize, .rivalry, .newRack, .restart:
+            ProtocolVersion.oldest
         case .roll(let roll): roll.firstVersion
-        case .restart(let record): record.hostBoot == nil ? ProtocolVersion.restart : ProtocolVersion.reboot
-        case .disk(let order): order.acceptsStalls ? ProtocolVersion.acceptance : ProtocolVersion.disks
+        case .disk(let order): order.acceptsStalls ? ProtocolVersion.acceptance : ProtocolVersion.oldest
         case .acceptedLoss: ProtocolVersion.acceptance
         }
     }

@@ -85,7 +85,7 @@ struct DirectiveRegister: Codable {
     func acceptsLoss(of id: MemberID) -> Bool { !records.isEmpty && active(.acceptedLoss(id)) != nil }
 
     /// The first protocol version in which members read all records.
-    var firstVersion: Int { records.lazy.map(\.firstVersion).max() ?? NodeAttributes.firstProtocolVersion }
+    var firstVersion: Int { records.lazy.map(\.firstVersion).max() ?? ProtocolVersion.oldest }
 
     /// The topics that the members agree on.
     var topics: [TopicDeclaration] { records.compactMap { $0.isActive ? $0.topic : nil } }

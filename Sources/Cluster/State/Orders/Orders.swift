@@ -142,7 +142,7 @@ struct Orders: ~Copyable {
     /// A member came, went or published its version. What this node publishes may have to change, because a member that
     /// cannot read one entry drops the whole packet.
     mutating func noteReaders(at now: Instant) {
-        if directives.firstVersion > NodeAttributes.firstProtocolVersion { reviewPages(at: now) }
+        if directives.firstVersion > ProtocolVersion.oldest { reviewPages(at: now) }
     }
 
     /// Notes the identities of the voters. Those that this node finds while it catches up are not new.

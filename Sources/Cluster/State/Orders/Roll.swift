@@ -4,8 +4,6 @@ package import SWIM
 package struct Roll: Hashable, Codable, Sendable {
     /// For how long a turn lasts after its last renewal.
     package static let lease: Nanoseconds = .seconds(30)
-    /// The first protocol version in which nodes verify their restarts.
-    package static let verifyingVersion = ProtocolVersion.restart
 
     /// Tells one run of the command from all others.
     package var token: UInt64
@@ -28,8 +26,7 @@ package struct Roll: Hashable, Codable, Sendable {
 
     /// The first protocol version in which members read it.
     package var firstVersion: Int {
-        if accepted.contains(where: { $0 != .acceptStalls }) { return ProtocolVersion.acceptance }
-        return needsReboot ? ProtocolVersion.reboot : ProtocolVersion.standing
+        accepted.allSatisfy { $0 == .acceptStalls } ? ProtocolVersion.oldest : ProtocolVersion.acceptance
     }
 
     /// ``list`` for some nodes, in their order.

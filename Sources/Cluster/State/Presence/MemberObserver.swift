@@ -259,12 +259,10 @@ struct MemberObserver: ~Copyable {
     /// The pages with the partitions that exist or once existed, if anything in them is new.
     ///
     /// - Parameters:
-    ///   - withCreators: whether every member can read which members create partitions.
     ///   - lastVersion: the highest version that this node has made.
     ///   - force: all pages, because other members hold versions that this process has not made.
-    mutating func takeMemoryPages(withCreators: Bool = false, lastVersion: UInt64, force: Bool = false) -> [Publication]
-    {
-        memory.takePages(withCreators: withCreators, lastVersion: lastVersion, force: force)
+    mutating func takeMemoryPages(lastVersion: UInt64, force: Bool = false) -> [Publication] {
+        memory.takePages(lastVersion: lastVersion, force: force)
     }
 
     /// Other members hold pages of an earlier run of this node.

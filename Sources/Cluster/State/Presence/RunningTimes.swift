@@ -4,13 +4,12 @@ package import SWIM
 /// has on probation.
 ///
 /// The encoding is the directives one after the other, then a byte with which no directive begins, then the
-/// observations. Agents of 0.1.0 read the directives and stop there. A voter list that a coordinator has written stands
-/// before that byte, after a mark of its own. What 0.4.0 cannot read comes last, so that it loses nothing else: the open
-/// moves, and then records.
+/// observations. A voter list that a coordinator has written stands before that byte, after a mark of its own. The open
+/// moves follow the observations. The records that 0.8.0 cannot read come last, so that it loses nothing else.
 struct RunningTimes {
     private static let separator: UInt8 = 0xFF
     private static let votersMark: UInt8 = 0xFE
-    /// Begins that part. It is no observation, so 0.4.0 stops here.
+    /// Ends the observations. No observation begins with it.
     static let laterMark = [UInt8](repeating: 0xFF, count: 32)
 
     var directives: [DirectiveEntry] = []
@@ -52,10 +51,8 @@ extension RunningTimes {
             writer.write(RunningTimes.votersMark)
             voters.write(to: &writer)
         }
-        let released = directives.filter { $0.firstVersion <= ProtocolVersion.standing }
-        // An earlier release stops at the first record that it cannot read.
-        let later = directives.filter { $0.firstVersion > ProtocolVersion.standing }
-            .sorted { $0.firstVersion < $1.firstVersion }
+        let released = directives.filter { $0.firstVersion <= ProtocolVersion.oldest }
+        let later = directives.filter { $0.firstVersion > ProtocolVersion.oldest }
         let bytes = DirectivePages.persisted(released, at: now) + writer.bytes
         var rest = observations.flatMap(\.bytes)
         if !later.isEmpty || !openMoves.entries.isEmpty {

@@ -173,11 +173,10 @@ struct VoterMemory: Codable {
     /// The pages with the partitions that exist or once existed, if anything in them is new.
     ///
     /// - Parameters:
-    ///   - withCreators: whether every member can read which members create partitions.
     ///   - lastVersion: the highest version that this node has made.
     ///   - force: all pages, because other members hold versions that this process has not made.
-    mutating func takePages(withCreators: Bool = false, lastVersion: UInt64, force: Bool) -> [Publication] {
-        let saved = !withCreators ? [] : hasUnsavedCreators ? toldCreators : creators
+    mutating func takePages(lastVersion: UInt64, force: Bool) -> [Publication] {
+        let saved = hasUnsavedCreators && !creators.isEmpty ? toldCreators : creators
         guard isUntold || force || saved != toldCreators else { return [] }
         (isUntold, toldCreators) = (false, saved)
         let values = existence.map(\.bytes) + saved.map(VoterMemory.bytes(ofCreator:))

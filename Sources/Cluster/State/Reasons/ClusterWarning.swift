@@ -12,6 +12,7 @@ enum ClusterWarning {
         case shutdownScheduled = "shutdown-scheduled"
         case stateNotWritten = "state-not-written"
         case nodeStillCounted = "node-still-counted"
+        case olderRelease = "older-release"
         case racksChanged = "racks-changed"
         case racksDiffer = "racks-differ"
         case rackLossStopsWrites = "rack-loss-stops-writes"
@@ -34,6 +35,8 @@ enum ClusterWarning {
     case stateNotWritten(on: String, String)
     /// The broker's cluster lists a node whose agent is gone.
     case nodeStillCounted(String, agent: String?, keeping: String?, command: String?)
+    /// Members whose protocol is older than ``ProtocolVersion/oldest``.
+    case olderRelease(NameList)
     case racksChanged
     case racksDiffer(String, remedy: String)
     /// The text says which rack and which partitions.
@@ -83,6 +86,10 @@ enum ClusterWarning {
             return Code.nodeStillCounted.reason(
                 "the broker's cluster still lists the node \(node), whose \(agent) is gone. If that node is to "
                     + "stay, start its agent. If you can do without that node\(replicas), stop it and \(removal)")
+        case .olderRelease(let nodes):
+            return Code.olderRelease.reason(
+                "\(nodes.text) \(nodes.count == 1 ? "runs" : "run") a release before 0.8.0, which drops this agent's "
+                    + "reports and operations: upgrade Muster there now, or stop the agent until you do")
         case .racksChanged:
             return Code.racksChanged.reason(
                 "brokers report new racks, so rebalancing waits for your approval: once all agents run this release, "

@@ -20,7 +20,7 @@ public struct ClusterView: Sendable {
     /// ended lately.
     public var directives: [DirectiveView] = []
     /// Settings that should be equal on all members and differ from this node's: `voters-differ`, `topics-differ`,
-    /// `placement-differs`. And what follows from the brokers' own rules: `racks-differ`, `disk-full`,
+    /// `placement-differs`, `older-release`. And what follows from the brokers' own rules: `racks-differ`, `disk-full`,
     /// `node-still-counted`.
     public var warnings: [Reason] = []
     /// The digest of the replicated state. Equal on nodes that hold the same.

@@ -119,21 +119,12 @@ struct RollCommand: AsyncParsableCommand {
                     "the last roll ran the command for \(nodes.count - left.count) of these \(nodes.count) brokers")
             }
             let previews = try await preview(Array(left), client)
-            let older = Self.first(of: members, below: Roll.verifyingVersion)
-            if !conductor.turn.isRestarted {
-                try await checkHealth(before: previews.first, isVerified: older == nil, client)
-            }
+            if !conductor.turn.isRestarted { try checkHealth(before: previews.first) }
             try checkOutages(in: previews)
-            if let older {
-                Terminal.say(
-                    "warning: \(older.name) runs an earlier release, which does not verify restarts: "
-                        + "your command must not return before the broker has stopped")
-            }
             guard !dryRun else { return }
             let commands = Dictionary(previews.map { ($0.node, $0.command) }) { first, _ in first }
             let agentOnly = try await Rolling(
-                client: client, conductor: conductor, commands: commands, limit: timeout, isVerified: older == nil,
-                isJSON: options.isJSON
+                client: client, conductor: conductor, commands: commands, limit: timeout, isJSON: options.isJSON
             ).run()
             guard !options.isJSON else { return }
             let brokers = Units.count(left.count { !agentOnly.contains($0) }, "broker")
@@ -211,18 +202,11 @@ struct RollCommand: AsyncParsableCommand {
     }
 
     /// Only the first node counts, because its restart may end the fault. Later ones wait in their turn.
-    private func checkHealth(before first: Preview?, isVerified: Bool, _ client: MusterClient) async throws {
+    private func checkHealth(before first: Preview?) throws {
         if let first, let obstacle = first.obstacle {
             throw CommandFailure(
                 "nothing was restarted: the cluster is not healthy, and \(first.node) cannot restart: \(obstacle); "
                     + "if restarting another node fixes the fault, list that node first", status: Exit.unhealthy)
-        }
-        // Agents of 0.4.0 end a turn only in a healthy cluster.
-        guard !isVerified else { return }
-        let status = try await client.status()
-        guard status.isHealthy else {
-            throw CommandFailure(
-                "nothing was restarted: \(StatusTable.headlineAlone(status).text)", status: Exit.unhealthy)
         }
     }
 }

@@ -22,8 +22,6 @@ struct Rolling: Sendable {
     private let commands: [String: String]
     /// The conductor's timeout, for messages.
     private let limit: Span
-    /// Whether all agents verify restarts. Those of 0.4.0 believe the command.
-    private let isVerified: Bool
     private let isJSON: Bool
 
     private let began = ContinuousClock.now
@@ -35,15 +33,11 @@ struct Rolling: Sendable {
     private var shown: RollRecord?
     private var reason: String?
 
-    init(
-        client: MusterClient, conductor: RollConductor, commands: [String: String], limit: Span, isVerified: Bool,
-        isJSON: Bool
-    ) {
+    init(client: MusterClient, conductor: RollConductor, commands: [String: String], limit: Span, isJSON: Bool) {
         self.client = client
         self.conductor = conductor
         self.commands = commands
         self.limit = limit
-        self.isVerified = isVerified
         self.isJSON = isJSON
     }
 
@@ -197,7 +191,7 @@ struct Rolling: Sendable {
         guard let failure = BoundedCommand.Failure(status: status) else {
             return conductor.noteCommandEnded(at: elapsed)
         }
-        guard failure == Self.disconnected, isVerified else {
+        guard failure == Self.disconnected else {
             throw CommandFailure("the restart of \(node) failed: \(failure)")
         }
         Terminal.say("\(node): the command exited with 255, as ssh does if the host reboots")

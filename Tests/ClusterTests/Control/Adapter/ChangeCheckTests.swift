@@ -124,18 +124,10 @@ import Testing
         var group = Bench.group(["r1": 0, "r2": 0, "r4": nil])
         group.voting = .none
         var step = Bench.step(.addLearner(.fixture(3)))
-        // The step comes from a coordinator of an earlier release, and its plan is not known yet.
         step.goal = nil
         bench.look([group])
         #expect(bench.outcome(step) == "goal-unknown")
-        let roster = Workbench().coordinator.situation.roster
-        func move(removing name: String) -> Move {
-            Move(
-                partition: Bench.orders, class: .recover, add: ["n3"], remove: [name], leaderBefore: "n1",
-                leaderAfter: "n2", bytes: 1, reasons: [])
-        }
-        #expect(step.goal(by: nil, roster) == nil && step.goal(by: move(removing: "stranger"), roster) == nil)
-        step.goal = step.goal(by: move(removing: "n4"), roster)
+        step.goal = ReplicaStep.Goal(voters: [1, 2, 3].map { .fixture($0) }, leader: .fixture(2))
         bench.look([group])
         var expected = RequestedChange(group, next: .add("r3"), replicas: ["r2", "r3", "r1"])
         (expected.replaces, expected.isReplacedDead, expected.acceptsLoss) = ("r4", true, false)

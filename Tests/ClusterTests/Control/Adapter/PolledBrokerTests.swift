@@ -66,7 +66,7 @@ import Testing
     @Test func anotherProtocolVersionDoesNotWaitForASurvey() {
         var bench = LedgerBench(scale: Scale(factor: 1_000))
         bench.look(["r1": 0, "r2": 0])
-        let areAll = [7, 7, 6].map { version in
+        let areAll = [11, 11, 10].map { version in
             bench.ledger.untold.version = version
             return if case .all? = bench.ledger.takeReports() { true } else { false }
         }

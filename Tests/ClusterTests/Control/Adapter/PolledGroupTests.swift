@@ -88,17 +88,12 @@ import Testing
         let bytes = Entries.page(reports).encoded()
         var reader = PacketReader(bytes.span.bytes)
         #expect(try ReplicaPage.read(from: &reader) == reports)
-        // Nodes of 0.1.0 (protocol 1) read only a flag of 0 or 1.
-        #expect(Entries.page(reports.map { $0.readable(inVersion: 1, of: .fixture(1)) }).encoded().count < bytes.count)
         // The same goes for the reports of brokers whose groups do not vote.
         (reports[0].voting, reports[0].preferredLeader) = (.none, .fixture(2))
         (reports[1].voting, reports[1].upcomingVoters) = (.none, [.fixture(4), .fixture(1)])
         let later = Entries.page(reports)
         var rest = PacketReader(later.encoded().span.bytes)
         #expect(try ReplicaPage.read(from: &rest) == reports && later.size >= later.encoded().count)
-        #expect(
-            Entries.page(reports.map { $0.readable(inVersion: 3, of: .fixture(1)) }).encoded().count
-                < later.encoded().count)
     }
 
     // MARK: - The order of a change

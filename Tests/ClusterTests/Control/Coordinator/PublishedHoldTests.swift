@@ -110,14 +110,12 @@ import Testing
         }
     }
 
-    @Test func holdsAboutProgressGoOnlyToMembersThatReadThem() throws {
+    @Test func holdsAboutProgressAreReadAsTheyWereSent() throws {
         let partitions = NameList(["orders/0", "orders/1"])
-        let earlier = CoordinatorTick.Audience(readsGoals: true, readsRefusals: true, floor: 0, readsProgress: false)
         for hold: Hold in [
             .starving(name: "n1", partitions: partitions), .unmeasured(name: "n2", partitions: partitions),
         ] {
             #expect(try StatePayload(.holds, from: hold.encoded(at: Hold.publication)) == .holds([hold]))
-            #expect(!earlier.reads(hold))
         }
     }
 

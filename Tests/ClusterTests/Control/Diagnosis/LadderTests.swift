@@ -54,7 +54,7 @@ import Testing
                     directives: DirectiveRegister(),
                     voterObservations: voterObservations, records: node.brain.observer.records, hasQuorum: true,
                     at: harness.now + .milliseconds(100) * step)
-                _ = coordinator.tick(input, for: .init(readsGoals: true, readsRefusals: true, floor: 0))
+                _ = coordinator.tick(input, for: .init(floor: 0))
             }
             return coordinator
         }

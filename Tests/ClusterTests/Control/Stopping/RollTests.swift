@@ -111,8 +111,8 @@ import Testing
             DirectiveEntry($0, stamp: 3, author: MemberID(high: 1, low: 2), elapsed: 0, asOf: now)
         }
         let restored = RunningTimes(restored: RunningTimes(directives: records).bytes(at: now)).directives
-        #expect(restored.map(\.content) == [contents[2], contents[0], contents[1]])
-        #expect(DirectiveRegister(restored: records).firstVersion == ProtocolVersion.reboot)
+        #expect(restored.map(\.content) == contents)
+        #expect(DirectiveRegister(restored: records).firstVersion == ProtocolVersion.oldest)
     }
 
     @Test(arguments: [HostStatus.Shutdown.later, .imminent])

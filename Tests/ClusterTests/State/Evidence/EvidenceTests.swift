@@ -156,20 +156,19 @@ import Testing
         func omitted(inSync: [MemberID] = [], hasNone: Bool? = nil) -> [MemberID]? {
             var report = ReplicaReport.fixture(0, voters: [1, 2, 3])
             (report.inSync, report.hasNoneInSync) = (inSync, hasNone)
-            return report.readable(inVersion: 5, of: .fixture(1)).peers?.omitted
+            return report.readable(inVersion: ProtocolVersion.oldest, of: .fixture(1)).peers?.omitted
         }
         #expect(omitted() == nil)
         #expect(omitted(hasNone: true) == [.fixture(2), .fixture(3)])
         #expect(omitted(inSync: [.fixture(1)]) == [.fixture(2), .fixture(3)])
     }
 
-    @Test func whatALeaderSaysIsPublishedOnlyToMembersThatReadIt() throws {
+    @Test func onlyALeaderPublishesTheStateOfItsFollowers() throws {
         var report = ReplicaReport.fixture(0, voters: [1, 2, 3, 4])
         report.inSync = [.fixture(2)]
-        var told = report.readable(inVersion: 5, of: .fixture(1))
+        var told = report.readable(inVersion: ProtocolVersion.oldest, of: .fixture(1))
         #expect(told.peers?.omitted == [.fixture(3), .fixture(4)])
-        #expect(report.readable(inVersion: 4, of: .fixture(1)).peers == nil)
-        #expect(report.readable(inVersion: 5, of: .fixture(2)).peers == nil)
+        #expect(report.readable(inVersion: ProtocolVersion.oldest, of: .fixture(2)).peers == nil)
         (told.peers!.behind, told.peers!.unreached) = ([.fixture(2)], [.fixture(3)])
         let page = Entries.page([told])
         #expect(try StatePayload(.replicas, from: page.encoded()) == .replicas([told]))
@@ -193,10 +192,9 @@ import Testing
         var memory = VoterMemory()
         let creators = [MemberID.fixture(1), .fixture(2)].sorted()
         memory.note(creators: creators + creators)
-        #expect(memory.takePages(withCreators: true, lastVersion: 1, force: false).isEmpty)
+        #expect(memory.takePages(lastVersion: 1, force: false).isEmpty)
         memory.noteSaved()
-        #expect(memory.takePages(withCreators: false, lastVersion: 1, force: false).isEmpty)
-        let pages = memory.takePages(withCreators: true, lastVersion: 1, force: false)
+        let pages = memory.takePages(lastVersion: 1, force: false)
         #expect(pages.last?.payload == .existencePages([], creators: creators))
         var state = ReplicatedState(local: .fixture(1), bootEpoch: 1, topics: [])
         #expect(VoterMemory(restored: memory.bytes, into: &state).creators == creators)

@@ -34,7 +34,7 @@ import Testing
         first.take(Self.drain, isInformed: true, at: at(1))
         let isDurableFirst = first.mustPersist(isOwn: true, at: at(1))
         #expect(isDurableFirst)
-        let told = state(1, heard: 2, first.takePages(readableIn: 5, lastVersion: 0, at: at(1)))
+        let told = state(1, heard: 2, first.takePages(readableIn: 10, lastVersion: 0, at: at(1)))
 
         let isNew = second.adopt(from: told, at: at(2))
         let isNewAgain = second.adopt(from: told, at: at(2))
@@ -69,21 +69,24 @@ import Testing
         for _ in 0..<5 { informed.take(Self.drain, isInformed: true, at: at(1)) }
         fresh.take(.uncordon(node: "a"), isInformed: false, at: at(2))
         _ = informed.adopt(
-            from: state(2, heard: 1, fresh.takePages(readableIn: 5, lastVersion: 0, at: at(2))), at: at(2))
+            from: state(2, heard: 1, fresh.takePages(readableIn: 10, lastVersion: 0, at: at(2))), at: at(2))
         let order = informed.directives.order(for: "a", at: at(2))
         #expect(order == nil)
     }
 
-    @Test func anAgreementOverridesTheFileAndIsToldToThoseThatCanReadIt() {
+    @Test func anAgreementOverridesTheFileAndRecordsWaitForTheirReaders() {
         var orders = orders()
         var agreed = Self.topic
         agreed.replicationFactor = 2
         orders.take([.topic(agreed)], ending: nil, isInformed: true, at: at(1))
-        let withoutTopics = orders.takePages(readableIn: 2, lastVersion: 0, at: at(1))
-        let pages = orders.takePages(readableIn: 5, lastVersion: 0, at: at(1))
         let counting = orders.topics
-        #expect(counting == [agreed] && withoutTopics.isEmpty)
+        #expect(counting == [agreed])
+        let pages = orders.takePages(readableIn: 10, lastVersion: 0, at: at(1))
         #expect(pages.map(\.key.kind) == [.directives, .directivePages])
+        orders.take([.acceptedLoss(of: .fixture(4))], ending: nil, isInformed: true, at: at(1))
+        let forOlder = orders.takePages(readableIn: 10, lastVersion: 0, at: at(1))
+        let forNewer = orders.takePages(readableIn: 11, lastVersion: 0, at: at(1))
+        #expect(forOlder.isEmpty && !forNewer.isEmpty)
         // It is checked again which members can read it.
         orders.noteReaders(at: at(5))
         let deadline = orders.deadline

@@ -73,8 +73,8 @@ import Testing
         let read = try ReplicaPage.read(from: &reader)
         #expect(read == [report] && bytes.count <= page.size)
         #expect(report.soleCopies?.descriptions(in: LedgerBench.orders) == names.prefix(2) + ["7 more in orders/0"])
-        #expect(report.readable(inVersion: ProtocolVersion.disks, of: .fixture(1)).soleCopies == nil)
-        #expect(report.readable(inVersion: ProtocolVersion.disks, of: .fixture(1)).nonVoters == nil)
+        #expect(report.readable(inVersion: ProtocolVersion.oldest, of: .fixture(1)).soleCopies == nil)
+        #expect(report.readable(inVersion: ProtocolVersion.oldest, of: .fixture(1)).nonVoters == nil)
     }
 
     @Test func anAcceptanceIsStored() {
@@ -87,7 +87,7 @@ import Testing
     @Test func anAcceptanceNeedsAMissingNodeAndProtocol11() throws {
         let harness = try ReplacementTests.settled(seed: 306)
         for (version, rule) in [
-            (ProtocolVersion.disks, "older-release"), (ProtocolVersion.acceptance, "nothing-to-confirm"),
+            (ProtocolVersion.oldest, "older-release"), (ProtocolVersion.acceptance, "nothing-to-confirm"),
         ] {
             harness.nodes[4].brain.describeItself(at: harness.now) { $0.protocolVersion = version }
             harness.run(for: .seconds(3))

@@ -101,12 +101,11 @@ import Testing
         #expect(bytes.count <= 4 + cost)
         var reader = PacketReader(bytes.span.bytes)
         let read = try #require(try ReplicaPage.read(from: &reader).first)
-        #expect(
-            read.refusal?.hasPrefix("no é") == true && report.readable(inVersion: 1, of: .fixture(1)).refusal == nil)
+        #expect(read.refusal?.hasPrefix("no é") == true)
     }
 
     @Test(arguments: [0, 300, UInt64.max], [nil, 2])
-    func positionsAreSentOnlyToMembersThatReadThem(value: UInt64, minInSync: Int?) throws {
+    func positionsAreReplicated(value: UInt64, minInSync: Int?) throws {
         var report = ReplicaReport.fixture(0, voters: [1, 2])
         (report.position, report.minInSync) = (
             .init(value: value, isStill: value == 300, isRising: value > 0), minInSync
@@ -118,8 +117,7 @@ import Testing
         #expect(bytes.count <= 4 + cost)
         var reader = PacketReader(bytes.span.bytes)
         #expect(try ReplicaPage.read(from: &reader) == [report])
-        #expect(report.readable(inVersion: 9, of: .fixture(1)).position == report.position)
-        #expect(report.readable(inVersion: 8, of: .fixture(1)).position == nil)
+        #expect(report.readable(inVersion: ProtocolVersion.oldest, of: .fixture(1)).position == report.position)
     }
 
     /// A step's goal is encoded at its end. Without the goal, the encoding is the one that 0.1.0 reads.
