@@ -72,7 +72,7 @@ enum ClusterValues {
             partition: orders, class: .recover, add: ["n4", "n5"], remove: ["n3"], leaderBefore: "n3",
             leaderAfter: "n1",
             bytes: 1 << 40, reasons: [Reason(rule: "replica-missing", text: "n3 has been dead for 16 m")])
-        var planned = PlannedMove(ordinal: 2, move: move, state: .waiting, tellsCause: true)
+        var planned = PlannedMove(ordinal: 2, move: move, state: .waiting)
         (planned.bytesPerSecond, planned.idle) = (1 << 21, 77)
         planned.wait = Reason(rule: "budget", text: "n4 in 2/2")
         return planned

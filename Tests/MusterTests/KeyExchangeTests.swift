@@ -11,15 +11,12 @@ import Testing
     private let old = "00000000-00000001"
     private let new = "00000000-00000002"
 
-    private func member(_ number: UInt64, _ keys: [String], _ state: MemberState = .alive, speaks: Int? = 3)
-        -> MemberView
-    {
+    private func member(_ number: UInt64, _ keys: [String], _ state: MemberState = .alive) -> MemberView {
         let member = Member(
             id: MemberID(high: 0, low: number), name: "n\(number)", endpoint: Endpoint(ipv4: 1, port: 1),
             incarnation: Incarnation(bootEpoch: 1), state: state)
         var view = MemberView(member: member, stateAge: 0, attributes: NodeAttributes(), replicas: 0, leaders: 0)
         view.attributes?.keys = keys
-        view.protocolVersion = speaks
         return view
     }
 
@@ -46,10 +43,10 @@ import Testing
         #expect(try exchange([new], [member(2, [old])]).step == .accept)
     }
 
-    @Test func whoIsAwayOrOldIsNamed() throws {
+    @Test func absentMembersWithoutTheNewKeyAreListed() throws {
         let exchange = try exchange(
-            [old, new], [member(2, [old], .dead), member(3, [new], .left), member(4, [old, new], speaks: 2)])
-        #expect(exchange.away == ["n2"] && exchange.outdated == ["n4"])
+            [old, new], [member(2, [old], .dead), member(3, [new], .left), member(4, [old, new])])
+        #expect(exchange.away == ["n2"])
     }
 
     @Test(arguments: ["", "-", "00000001", "00000000-0000000g", "0-1", "00000000-00000001-", "+0000000-00000001"])

@@ -92,8 +92,6 @@ import Testing
         #expect(check(PersistedState(promisedEpoch: 1, promisedTo: sender(2).id)) == nil)
         let unanswered = try #require(check(PersistedState(promisedEpoch: 1, promisedTo: sender(2).id, memory: [0])))
         #expect(unanswered.verdict(at: start + .seconds(3_600)) == nil)
-        #expect(!unanswered.allowsJoining(at: start))
-        #expect(unanswered.allowsJoining(at: start + OriginCheck.upgradePatience))
         var together = unanswered
         together.noteSeeds(at: start)
         _ = together.note(sender(9), isChecking: false, at: start)

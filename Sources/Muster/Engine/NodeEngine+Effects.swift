@@ -180,10 +180,7 @@ extension NodeEngine {
         _ packet: borrowing RawSpan, to endpoint: Endpoint, _ receiver: MemberID?, incarnation: Incarnation? = nil,
         isRepeated: Bool = false, at now: Instant
     ) {
-        if let originCheck {
-            let isJoin = packet.byteCount > 0 && packet.unsafeLoad(as: UInt8.self) == MessageKind.join.rawValue
-            guard isJoin, originCheck.allowsJoining(at: now) else { return }
-        }
+        guard originCheck == nil else { return }
         let receiver = receiver.map { PeerID(high: $0.high, low: $0.low) }
         for _ in 0..<secure.copies(to: receiver, isRepeated: isRepeated) {
             let count = secure.seal(

@@ -17,8 +17,6 @@ struct OriginCheck {
 
     /// How long a former member has to respond once any other node has.
     static let patience: Nanoseconds = .seconds(2)
-    /// How long the state of an earlier release waits for any response before the node also asks to join.
-    static let upgradePatience: Nanoseconds = .seconds(5)
     private static let quickInterval: Nanoseconds = .milliseconds(200)
     private static let slowInterval: Nanoseconds = .seconds(2)
     private static let quickRounds = 25
@@ -30,7 +28,6 @@ struct OriginCheck {
     private let quorum: Int
     private var checking: Set<MemberID> = []
     private var stranger: Endpoint?
-    private let joinsAt: Instant?
     /// Whether the seeds are being asked. Their names take a while to look up.
     private var knowsSeeds = false
     private var decideAt: Instant?
@@ -42,7 +39,7 @@ struct OriginCheck {
     /// Nil if the keys prove the origin, or if the node has known neither another member nor an order.
     init?(_ origin: StateOrigin, keyring: Keyring, hasOrders: Bool, at now: Instant) {
         guard !origin.sharesKey(with: keyring), !origin.members.isEmpty || hasOrders else { return nil }
-        (members, addresses, askAt, joinsAt) = (Set(origin.members), [], now, nil)
+        (members, addresses, askAt) = (Set(origin.members), [], now)
         quorum = max(1, (origin.members.count + 1) / 2)
     }
 
@@ -52,11 +49,8 @@ struct OriginCheck {
         let hasState = !state.directives.isEmpty || !state.memory.isEmpty
         guard hasOrders || hasState && !(members.isEmpty && peers.isEmpty) else { return nil }
         addresses = Set(peers)
-        (quorum, askAt, joinsAt) = (1, now, now + Self.upgradePatience)
+        (quorum, askAt) = (1, now)
     }
-
-    /// Whether requests to join may be sent. Agents of protocol 1 respond to nothing else.
-    func allowsJoining(at now: Instant) -> Bool { joinsAt.map { $0 <= now && decideAt == nil } ?? false }
 
     var deadline: Instant { min(askAt, decideAt ?? askAt) }
 

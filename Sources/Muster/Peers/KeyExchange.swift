@@ -30,8 +30,6 @@ package struct KeyExchange: Hashable, Sendable {
     package private(set) var waitingFor: [String] = []
     /// Absent members that have only the former key: they cannot read what the others encrypt with the new one.
     package private(set) var away: [String] = []
-    /// Members whose release does not support this.
-    package private(set) var outdated: [String] = []
 
     /// - Parameters:
     ///   - members: all members, this node first.
@@ -48,9 +46,6 @@ package struct KeyExchange: Hashable, Sendable {
         let rings = present.enumerated().map { index, view in
             Ring(name: view.member.name, keys: index == 0 ? own : view.attributes?.keys ?? [])
         }
-        outdated = present.dropFirst().filter {
-            $0.protocolVersion.map { $0 < PeerMessage.leastVersion } ?? false
-        }.map(\.member.name)
         away = members.filter { view in
             !view.member.state.isPresent && !(view.attributes?.keys.contains(newest) ?? false)
                 && !present.contains { $0.member.name == view.member.name }

@@ -18,10 +18,10 @@ extension NodeEngine {
     /// Ends an examination and returns its findings.
     func endExamination(_ id: UInt32) -> [PeerFindings] { examinations.removeValue(forKey: id)?.findings ?? [] }
 
-    /// Present members that can read the questions.
+    /// Present members whose attributes have arrived.
     private var examinable: [MemberID] {
         setup.published.view(at: .now()).members.dropFirst().filter {
-            $0.member.state.isPresent && $0.protocolVersion ?? 0 >= PeerMessage.leastVersion
+            $0.member.state.isPresent && $0.protocolVersion != nil
         }.map(\.member.id)
     }
 

@@ -17,7 +17,7 @@ import SWIM
 /// | 1+n | the agent refuses, or cannot save: the reason |
 /// | 8 | a voter is to save operations: their digest |
 ///
-/// The rest is padding. Members of earlier releases cannot read these messages, so check for ``leastVersion`` first.
+/// The rest is padding.
 enum PeerMessage: Hashable {
     /// Asks whether a member is there, and whether packets of this size reach it.
     case question(UInt64)
@@ -51,8 +51,6 @@ enum PeerMessage: Hashable {
 
     /// The first byte of these messages. The protocol's own messages have lower ones.
     static let first: UInt8 = 0x80
-    /// The lowest protocol version of a member that can read these messages.
-    static let leastVersion = 3
 
     init(from packet: borrowing RawSpan) throws(WireError) {
         var reader = PacketReader(copy packet)

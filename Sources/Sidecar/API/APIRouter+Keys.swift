@@ -28,11 +28,6 @@ extension APIRouter {
 
     /// Why the next step of a key rotation is refused; nil if it is allowed.
     private static func objection(to exchange: KeyExchange, isForced: Bool) -> Problem? {
-        if let name = exchange.outdated.first {
-            return Problem(
-                type: "older-release", title: "not every member can rotate keys", status: 409,
-                detail: "\(name) runs an older release, which cannot receive a key: upgrade it first")
-        }
         guard exchange.step == .use || exchange.step == .retire, !exchange.away.isEmpty, !isForced else { return nil }
         let names = exchange.away.joined(separator: ", ")
         return Problem(

@@ -60,10 +60,6 @@ extension ExaminationRecord {
         case .alive, .left: break
         }
         guard member.state == .alive else { return }
-        if findings == nil, let spoken = view.protocolVersion, spoken < own.protocolVersion ?? spoken {
-            fault("older-release", "its release is too old to be tested: upgrade it")
-            return
-        }
         if findings == nil, view.protocolVersion == nil {
             fault("unknown", "it is in the member list, but has sent no details yet")
             return

@@ -99,8 +99,6 @@ extension AdapterMemory: Codable {
         try container.encodeIfPresent(lent, forKey: .lent)
         let groups = configurations.map { ($0.key.description, $0.value) }
         try container.encode(Dictionary(uniqueKeysWithValues: groups), forKey: .groups)
-        // Release 0.1.0 (protocol 3) needs this key. Without it, a downgrade would lose the epoch.
-        try container.encode([String: Configuration](), forKey: .configurations)
         try container.encode(identities.mapValues(\.description), forKey: .identities)
         guard !traffic.isEmpty else { return }
         try container.encode(Dictionary(uniqueKeysWithValues: traffic.map { ($0.description, $1) }), forKey: .traffic)

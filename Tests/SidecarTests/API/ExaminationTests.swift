@@ -82,10 +82,5 @@ import Testing
         view.coordination.quorumLost = nil
         view.members.remove(at: 1)
         #expect(AgentQueries.isCutOff(view), "one of two cannot tell which of them is")
-        let former = member(2) {
-            $0.protocolVersion = 1
-            $0.attributes = NodeAttributes()
-        }
-        #expect(ExaminationRecord(former, nil, own: member(1)).faults.map(\.rule) == ["older-release"])
     }
 }

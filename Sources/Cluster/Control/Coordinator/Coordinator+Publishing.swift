@@ -31,7 +31,7 @@ extension Coordinator {
             if isLong, told.wait == .behind { told.wait = nil }
             return PlannedMove(
                 ordinal: ordinal, move: move, state: target.goals[ordinal].state, bytesPerSecond: told.bytesPerSecond,
-                idle: told.idle, wait: told.wait?.reason(situation.roster), tellsCause: true)
+                idle: told.idle, wait: told.wait?.reason(situation.roster))
         }
     }
 

@@ -125,7 +125,7 @@ struct PlanPublisher: Codable {
     private func pages(of proposal: Proposal) -> [Publication] {
         let id = UInt64(proposal.summary.id)
         let listed = proposal.changes.prefix(Proposal.mostListed).enumerated().map { ordinal, change in
-            PlannedMove(ordinal: ordinal, move: change.move, state: .waiting, tellsCause: true)
+            PlannedMove(ordinal: ordinal, move: change.move, state: .waiting)
         }
         var pager = Pager(empty: MovePage(epoch: epoch, generation: id))
         _ = pager.update(listed.sorted { $0.partition < $1.partition })

@@ -1,15 +1,14 @@
 import Placement
 import SWIM
 
-/// A `node.domain` that contradicts the rack of the node's broker, or a rack that has two names during an upgrade.
-/// Plans could not tell which nodes fail together, so nothing is balanced.
+/// A `node.domain` that contradicts the rack of the node's broker. Plans could not tell which nodes fail together,
+/// so nothing is balanced.
 enum RackConflict {
     private struct Place {
         var name: String
         var rack: String
         /// The node's failure domains down to the one that is the rack.
         var path: [String]
-        var release: String?
 
         var text: String { path.joined(separator: "/") }
     }
@@ -18,7 +17,6 @@ enum RackConflict {
     ///
     /// - Complexity: O(nodes)
     static func first(among nodes: [(name: String, attributes: NodeAttributes?)]) -> Reason? {
-        var places: [Place] = []
         var (byRack, byPath): ([String: Place], [[String]: Place]) = ([:], [:])
         for (name, attributes) in nodes {
             guard let domain = attributes?.domain, !domain.isEmpty, let rack = attributes?.facts.rack else { continue }
@@ -29,22 +27,12 @@ enum RackConflict {
             if let other = byRack[rack], other.path != path {
                 return reason("\(own) and \(other.name) in \(other.text), but both brokers are in rack \(rack)")
             }
-            let place = Place(name: name, rack: rack, path: path, release: attributes?.release)
-            // Releases up to 0.3.0 tell only the plain name of their broker's rack.
-            if let other = byPath[path], other.rack != rack, other.release == place.release {
+            let place = Place(name: name, rack: rack, path: path)
+            if let other = byPath[path], other.rack != rack {
                 return reason(
                     "\(own) like \(other.name), but their brokers are in racks \(rack) and \(other.rack)")
             }
             (byRack[rack], byPath[path]) = (place, place)
-            places.append(place)
-        }
-        for place in places where !Member.isValidName(place.rack.utf8) {
-            guard let other = byRack[Member.plainName(place.rack)], other.release != place.release,
-                other.path != place.path
-            else { continue }
-            return reason(
-                "\(place.name) is in \(place.text), which an older release on \(other.name) calls \(other.text)",
-                remedy: "upgrade \(other.name)")
         }
         return nil
     }
@@ -63,7 +51,5 @@ enum RackConflict {
         name.split { $0 == "-" || $0.isASCII && $0 != "." && !Member.isValidName($0.utf8) }
     }
 
-    private static func reason(_ text: String, remedy: String = "fix or remove 'node.domain'") -> Reason {
-        ClusterWarning.racksDiffer(text, remedy: remedy).reason
-    }
+    private static func reason(_ text: String) -> Reason { ClusterWarning.racksDiffer(text).reason }
 }

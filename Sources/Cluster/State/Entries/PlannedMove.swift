@@ -13,8 +13,6 @@ struct PlannedMove: Hashable, Codable, Sendable {
     var idle = 0
     /// Why it waits.
     var wait: Reason?
-    /// Whether the move's cause is published. Release 0.1.0 (protocol 1) did not publish it.
-    var tellsCause = false
 }
 
 extension PlannedMove: PageElement {
@@ -32,7 +30,7 @@ extension PlannedMove: PageElement {
     /// reasons
     func encoded() -> [UInt8] {
         var writer = ValueWriter()
-        writer.write(number: tellsCause ? PublishedPlace(ordinal, move.cause).rawValue : ordinal)
+        writer.write(number: PublishedPlace.rawValue(ordinal, move.cause))
         writer.write(partition)
         writer.write(UInt8(Move.Class.allCases.firstIndex(of: move.class)!))
         writer.write(UInt8(PlanView.MoveState.allCases.firstIndex(of: state)!))
@@ -67,9 +65,8 @@ extension PlannedMove: PageElement {
     }
 
     init(from reader: inout PacketReader) throws(WireError) {
-        let place = PublishedPlace(rawValue: try reader.readNumber(upTo: Int(Int32.max)))
+        guard let place = PublishedPlace(rawValue: try reader.readNumber(upTo: Int(Int32.max))) else { throw .badValue }
         ordinal = place.ordinal
-        tellsCause = place.cause != nil
         let partition = try reader.readPartition()
         let classes = Move.Class.allCases
         let states = PlanView.MoveState.allCases
@@ -93,7 +90,7 @@ extension PlannedMove: PageElement {
         move = Move(
             partition: partition, class: `class`, add: add, remove: remove, leaderBefore: before.isEmpty ? nil : before,
             leaderAfter: after.isEmpty ? nil : after, bytes: bytes, reasons: reasons)
-        move.cause = place.cause ?? Move.Cause(firstRelease: move)
+        if let cause = place.cause { move.cause = cause }
     }
 }
 

@@ -38,7 +38,7 @@ enum ClusterWarning {
     /// Members whose protocol is older than ``ProtocolVersion/oldest``.
     case olderRelease(NameList)
     case racksChanged
-    case racksDiffer(String, remedy: String)
+    case racksDiffer(String)
     /// The text says which rack and which partitions.
     case rackLossStopsWrites(String)
     case votersShareARack([String], command: String)
@@ -94,8 +94,8 @@ enum ClusterWarning {
             return Code.racksChanged.reason(
                 "brokers report new racks, so rebalancing waits for your approval: once all agents run this release, "
                     + "review it with 'muster plan show'")
-        case .racksDiffer(let text, let remedy):
-            return Code.racksDiffer.reason("\(text), so rebalancing is off: \(remedy)")
+        case .racksDiffer(let text):
+            return Code.racksDiffer.reason("\(text), so rebalancing is off: fix or remove 'node.domain'")
         case .rackLossStopsWrites(let text):
             return Code.rackLossStopsWrites.reason("\(text): spread the replicas over more racks")
         case .votersShareARack(let rack, let command):

@@ -12,9 +12,9 @@ import Testing
         "北京", "上海", "eu a", "eu-a", "/eu/a", long, long + "1", long + "2", wide + "一", wide + "二",
     ]
 
-    private func node(_ domain: String, rack: String, release: String = "new") -> NodeAttributes {
+    private func node(_ domain: String, rack: String) -> NodeAttributes {
         var attributes = NodeAttributes(domain: [domain])
-        (attributes.facts.rack, attributes.release) = (rack, release)
+        attributes.facts.rack = rack
         return attributes
     }
 
@@ -56,15 +56,9 @@ import Testing
         }
     }
 
-    @Test func nothingIsBalancedWhileARackHasTwoNames() {
-        #expect(
-            conflict(node("eu a", rack: "eu a"), node("eu-a", rack: "eu-a", release: "0.3.0"))
-                == "n0 is in eu a, which an older release on n1 calls eu-a, so rebalancing is off: upgrade n1")
-        #expect(conflict(node("eu a", rack: "eu a"), node("eu-a", rack: "eu-a")) == nil)
-    }
-
     @Test func aDomainMayBeThePlainNameUnlessThatJoinsTwoRacks() {
-        #expect(conflict(node("eu-a", rack: "eu a"), node("eu-a", rack: "eu-a", release: "0.3.0")) == nil)
+        #expect(conflict(node("eu a", rack: "eu a"), node("eu-a", rack: "eu-a")) == nil)
+        #expect(conflict(node("eu-a", rack: "eu a")) == nil)
         #expect(conflict(node(Self.long, rack: Self.long + "1")) == nil)
         #expect(
             conflict(node("--", rack: "北京"), node("--", rack: "上海"))?

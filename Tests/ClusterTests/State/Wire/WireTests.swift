@@ -62,31 +62,12 @@ import Testing
             leaderAfter: nil, bytes: 1, reasons: [Reason(rule: "rollback", text: "says something else")])
         move.cause = cause
         for ordinal in [0, 1, 9_999] {
-            let bytes = PlannedMove(ordinal: ordinal, move: move, state: .waiting, tellsCause: true).encoded()
+            let bytes = PlannedMove(ordinal: ordinal, move: move, state: .waiting).encoded()
             var reader = PacketReader(bytes.span.bytes)
             let read = try PlannedMove(from: &reader)
             #expect(read.move.cause == cause && read.ordinal == ordinal)
         }
-        // Release 0.1.0 (protocol 1) uses the order of these numbers.
-        #expect(PublishedPlace(7, .rollback).rawValue < PublishedPlace(8, .loss).rawValue)
-        #expect(PublishedPlace(9_999, cause).rawValue <= Int(Int32.max))
-    }
-
-    /// Release 0.1.0 (protocol 1) published causes only in words.
-    @Test(arguments: [
-        (Move.Cause.rollback, Move.Class.leader, "rollback"), (.unfinished, .balance, "unfinished"),
-        (.succession, .drain, "replacement"), (.balance, .balance, "over-ideal"), (.loss, .recover, "replica-missing"),
-    ])
-    func whatAMoveOfTheFirstReleaseIsForIsReadFromItsWords(
-        _ cause: Move.Cause, _ kind: Move.Class, _ rule: String
-    ) throws {
-        let move = Move(
-            partition: PartitionID(topic: "t", index: 0), class: kind, add: ["n1"], remove: ["n2"], leaderBefore: nil,
-            leaderAfter: nil, bytes: 1, reasons: [Reason(rule: rule, text: "")])
-        let bytes = PlannedMove(ordinal: 3, move: move, state: .waiting).encoded()
-        var reader = PacketReader(bytes.span.bytes)
-        let read = try PlannedMove(from: &reader)
-        #expect(read.move.cause == cause && read.ordinal == 3)
+        #expect(PublishedPlace.rawValue(9_999, cause) <= Int(Int32.max))
     }
 
     @Test func whyABrokerRefusesIsReplicated() throws {
