@@ -30,7 +30,7 @@ enum AgentEndpoint: Hashable, Sendable {
         if let seconds = head.headers.first(name: KeepAlive.header).flatMap(UInt16.init), seconds > 0 {
             return .seconds(Int64(seconds) * Int64(KeepAlive.missedSigns))
         }
-        // Agents before 0.6.0 send a keep-alive every 15 seconds, but those of 0.1.0 send none on their socket.
+        // A proxy may have removed the header.
         return switch self {
         case .socket: nil
         case .tcp: .seconds(35)

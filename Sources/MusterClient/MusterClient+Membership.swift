@@ -3,7 +3,7 @@ public import MusterAPI
 import NIOCore
 import NIOHTTP1
 
-/// The agent's own entry in the member list. Agents know these requests since 0.6.0.
+/// The agent's own entry in the member list.
 extension MusterClient {
     /// How much longer an agent may take to join: it looks names up, and waits for the members.
     private static let joinTime = TimeAmount.seconds(30)
@@ -41,16 +41,8 @@ extension MusterClient {
         _ path: String, body: Data?, waiting extra: TimeAmount = .zero
     ) async throws(MusterClientError) -> Answer {
         try requireOneAgent()
-        do throws(MusterClientError) {
-            let (status, answer) = try await send(
-                path, method: body == nil ? .GET : .POST, body: body, accepting: [200], waiting: extra)
-            return try Self.decode(answer, status: status)
-        } catch {
-            guard case .refused(let problem) = error, problem.type == "not-found" else { throw error }
-            throw .refused(
-                Problem(
-                    type: "agent-too-old", title: "the agent is too old", status: 501,
-                    detail: "this agent runs a release before 0.6.0: upgrade it first"))
-        }
+        let (status, answer) = try await send(
+            path, method: body == nil ? .GET : .POST, body: body, accepting: [200], waiting: extra)
+        return try Self.decode(answer, status: status)
     }
 }

@@ -194,7 +194,7 @@ public final class MusterClient: Sendable {
         try await stopRecord(of: name, with: [])
     }
 
-    /// The same while other members are stopped, too. Agents before 0.5.0 ignore them, and leave out `StopRecord.with`.
+    /// The same while other members are stopped, too.
     package func stopRecord(of name: String, with others: [String], flags: [String] = [])
         async throws(MusterClientError) -> StopRecord
     {
@@ -393,15 +393,7 @@ public final class MusterClient: Sendable {
     /// The lines of which ``updates(including:)`` is made, until the agent stops.
     package func updateRecords(including subjects: ClusterUpdate.Subjects) -> RecordStream<UpdateRecord> {
         let query = subjects.isEmpty ? "" : "?include=" + subjects.words.joined(separator: ",")
-        return RecordStream(client: self, path: APIPath.events + query) { record in
-            // An earlier release ignores the query. Its silence would look like a cluster in which nothing changes.
-            guard record.type == .snapshot,
-                let word = subjects.words.first(where: { record.include?.contains($0) != true })
-            else { return nil }
-            return Problem(
-                type: "agent-too-old", title: "the agent is too old", status: 501,
-                detail: "this agent's events cannot include \(word): upgrade it to 0.4.0 or later")
-        }
+        return RecordStream(client: self, path: APIPath.events + query)
     }
 
     /// Membership events as the agent sends them: a snapshot, then changes, until the agent stops.
@@ -437,15 +429,8 @@ public final class MusterClient: Sendable {
         }
     }
 
-    /// What a scenario needs to know beside members and partitions; nil from agents before 0.4.0.
-    package func setup() async throws(MusterClientError) -> SetupRecord? {
-        do throws(MusterClientError) {
-            return try await get(APIPath.setup) as SetupRecord
-        } catch {
-            if case .refused(let problem) = error, problem.status == 404 { return nil }
-            throw error
-        }
-    }
+    /// What a scenario needs to know beside members and partitions.
+    package func setup() async throws(MusterClientError) -> SetupRecord { try await get(APIPath.setup) }
 
     // MARK: - HTTP
 

@@ -20,8 +20,6 @@ public struct RecordStream<Record: Decodable & Sendable>: AsyncSequence, Sendabl
 
     let client: MusterClient
     let path: String
-    /// Why a record is not what was asked for; nil if it is.
-    var objection: @Sendable (Record) -> Problem? = { _ in nil }
 
     /// A new subscription.
     public func makeAsyncIterator() -> Iterator {
@@ -33,11 +31,10 @@ public struct RecordStream<Record: Decodable & Sendable>: AsyncSequence, Sendabl
         private let client: MusterClient
         private var answer: (exchange: HTTPExchange, longestSilence: TimeAmount?)?
         private let path: String
-        private let objection: @Sendable (Record) -> Problem?
         private var lines = LineBuffer(limit: MusterClient.lineLimit)
 
         init(_ stream: RecordStream) {
-            (client, path, objection) = (stream.client, stream.path, stream.objection)
+            (client, path) = (stream.client, stream.path)
         }
 
         /// The next record; nil once the agent has stopped.
@@ -88,14 +85,11 @@ public struct RecordStream<Record: Decodable & Sendable>: AsyncSequence, Sendabl
         }
 
         private func decode(_ line: Data) throws(MusterClientError) -> Record {
-            let record: Record
             do {
-                record = try JSONDecoder().decode(Record.self, from: line)
+                return try JSONDecoder().decode(Record.self, from: line)
             } catch {
                 throw .unexpectedAnswer(status: 200, detail: "\(error)")
             }
-            if let problem = objection(record) { throw .refused(problem) }
-            return record
         }
 
         private func subscribe() async throws(MusterClientError) -> (

@@ -82,7 +82,7 @@ struct Transport: Sendable {
         guard let problem else {
             return .unexpectedAnswer(status: Int(status), detail: "\(String(buffer: body).prefix(200))")
         }
-        // An agent without a token answers 404, which callers would take for a missing member or an older release.
+        // An agent without a token answers 404, which callers would take for a missing member.
         let isDenied = ["no-token", "not-served", "foreign-host"].contains(problem.type)
         return isDenied ? .notPermitted(path: endpoint.name) : .refused(problem)
     }

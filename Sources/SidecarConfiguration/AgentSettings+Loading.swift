@@ -30,11 +30,6 @@ extension AgentSettings {
         try ConfigurationDocument.topics(parsing: text, file: file, mostValues: mostRequestValues)
     }
 
-    /// The warning about a number in quotes in such a file; nil if it has none.
-    package static func quotedNumber(inTopics text: String, file: String) -> String? {
-        ConfigurationDocument.quotedNumber(parsing: text, file: file)
-    }
-
     init(
         _ given: ConfigurationSettings, base: String, reading read: Reader
     ) throws(ConfigurationError) {

@@ -22,21 +22,6 @@ extension ConfigurationDocument {
         return try topics(list, file: file)
     }
 
-    /// A warning about the first number in quotes in such a file. It is valid, but agents of 0.1.0 refuse it.
-    static func quotedNumber(parsing text: String, file: String) -> String? {
-        guard let root = try? compose(text, file: file, keys: ["topics"], expected: ""),
-            let topics = root.mapping?["topics"]?.sequence
-        else { return nil }
-        for topic in topics {
-            for name in ["partitions", "replication_factor"] {
-                guard let node = topic.mapping?[name], node.tagName == .str else { continue }
-                return
-                    "\(origin(node, file)): \"\(name)\" is \(found(node)); agents of earlier releases need a number without quotes"
-            }
-        }
-        return nil
-    }
-
     /// Reads a list of topics.
     static func topics(_ node: Yams.Node, file: String) throws(ConfigurationError) -> [TopicDeclaration] {
         guard case .sequence(let sequence) = node else {

@@ -8,7 +8,7 @@ import Testing
         coordinator: String? = "n1", holds: [HoldRecord] = [], underReplicated: Int = 0, left: Int = 0,
         plan: PlanRecord? = nil
     ) -> Status {
-        Status(
+        var status = Status(
             version: "1", cluster: "c", name: "n1", id: "", address: "", processID: 1, uptimeSeconds: 1, ready: true,
             members: .init(alive: 3, suspect: 0, dead: 0, left: 0),
             partitions: .init(total: 4, underReplicated: underReplicated, leaderless: 0),
@@ -28,6 +28,11 @@ import Testing
                 ], stateDigest: "",
             traffic: .init(packetsSent: 0, packetsReceived: 0, bytesSent: 0, bytesReceived: 0, dropped: [:]),
             membership: ProtocolRecord(localHealth: 0, localHealthLimit: 8), replication: ReplicationRecord())
+        status.faults = underReplicated == 0 ? [] : [FaultRecord(rule: "under-replicated", text: "", subject: "group")]
+        if !status.refused.isEmpty {
+            status.faults?.append(FaultRecord(rule: "cannot-place", text: "", subject: "plan"))
+        }
+        return status
     }
 
     private func plan(_ states: [PlanRecord.MoveState], isInfeasible: Bool = false) -> PlanRecord {
@@ -49,7 +54,7 @@ import Testing
         #expect(PlanVerdict(status()) == .nothingToDo)
         for (rule, verdict) in [("group-down", PlanVerdict.movesToMake), ("disk-failed", .infeasible)] {
             var faulty = status()
-            faulty.warnings = [ReasonRecord(rule: rule, text: "")]
+            faulty.faults = [FaultRecord(rule: rule, text: "", subject: "broker", needsOperator: rule == "disk-failed")]
             #expect(PlanVerdict(faulty) == verdict)
         }
         #expect(PlanVerdict(status(plan: plan([.done, .done]))) == .nothingToDo)
@@ -201,9 +206,10 @@ import Testing
 
     /// While all moves are held, no remaining time is shown.
     @Test func noTimeIsPromisedForWhatIsHeld() {
-        let moves = Status.Moves(
+        var moves = Status.Moves(
             waiting: 9, running: 3, done: 0, failed: 0, bytesDone: 1 << 20, bytesTotal: 5 << 20, bytesPerSecond: 1 << 20
         )
+        moves.remainingSeconds = 4
         #expect(MoveText.summary(moves).text.hasSuffix("1.0 MiB/s, 4.0s left"))
         let paused = HoldRecord(rule: "paused", text: "plans are paused")
         #expect(MoveText.summary(moves, holds: [paused]).text.hasSuffix("copied, 1.0 MiB/s"))

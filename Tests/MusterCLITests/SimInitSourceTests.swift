@@ -54,7 +54,7 @@ import Testing
             topic: "t", index: 0, replicationFactor: 2, leader: "a", replicas: replicas, inSync: 1,
             underReplicated: true, epoch: 0, configIndex: 1)
         let portrait = ClusterPortrait(
-            agent: "a", driver: "kafka", voters: ["a"], members, topics: [], [partition], nil)
+            agent: "a", driver: "kafka", voters: ["a"], members, topics: [], [partition], SetupRecord(settings: [:]))
         #expect(portrait.cluster.nodes.map(\.state) == [.up, .dead] && portrait.omissions.count == 1)
     }
 

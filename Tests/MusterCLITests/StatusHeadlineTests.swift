@@ -5,6 +5,10 @@ import Testing
 
 /// `muster status` begins with what is wrong, and what to do about it.
 @Suite struct StatusHeadlineTests {
+    private static let notReady = FaultRecord(rule: "not-ready", text: "the agent is not ready", subject: "agent")
+    private static let missing = FaultRecord(rule: "member-missing", text: "a member is missing", subject: "member")
+    private static let waiting = FaultRecord(rule: "waiting-for-members", text: "not reported yet", subject: "plan")
+
     private func status(_ change: (inout Status) -> Void = { _ in }) -> Status {
         var status = Status(
             version: "1", cluster: "c", name: "n1", id: "", address: "", processID: 1, uptimeSeconds: 1, ready: true,
@@ -13,8 +17,15 @@ import Testing
             coordination: .init(coordinator: "n1", epoch: 1, isLocal: true, holds: []), stateDigest: "",
             traffic: .init(packetsSent: 0, packetsReceived: 0, bytesSent: 0, bytesReceived: 0, dropped: [:]),
             membership: ProtocolRecord(localHealth: 0, localHealthLimit: 8), replication: ReplicationRecord())
+        status.faults = []
         change(&status)
+        if !status.ready { status.faults?.append(Self.notReady) }
+        if status.absent != nil { status.faults?.append(Self.missing) }
         return status
+    }
+
+    @Test func anAgentThatListsNoFaultsIsNotHealthy() {
+        #expect(line { $0.faults = nil } == "not healthy: this agent runs a release before 0.8.0: upgrade it")
     }
 
     @Test func aWarningAboutTheAPIHidesNoFault() {
@@ -85,14 +96,14 @@ import Testing
         #expect(!StatusTable.render(status, isColoured: false).contains("dropped"))
         status.traffic.dropped["auth"] = 3
         #expect(StatusTable.render(status, isColoured: false).hasSuffix(" 3 auth"))
-        status.ready = false
+        (status.ready, status.faults) = (false, [Self.notReady])
         #expect(StatusTable.render(status, isColoured: false).hasSuffix(" 3 auth, 12 pending_full"))
     }
 
     @Test func aHealthyStatusOmitsLateAnswers() {
         var status = status { $0.membership.refusedPages = ["unsolicited": 2] }
         #expect(!StatusTable.render(status, isColoured: false).contains("unsolicited"))
-        status.ready = false
+        (status.ready, status.faults) = (false, [Self.notReady])
         #expect(StatusTable.render(status, isColoured: false).contains("2 unsolicited"))
     }
 
@@ -134,17 +145,20 @@ import Testing
                 $0.partitions.total = 0
             } == "not healthy: the broker has not reported yet")
         let waiting = HoldRecord(rule: "waiting-for-members", text: "not reported yet: n2", remainingSeconds: 42)
-        #expect(line { $0.coordination.holds = [waiting] } == "not healthy: not reported yet: n2 (42s left)")
+        #expect(
+            line { ($0.coordination.holds, $0.faults) = ([waiting], [Self.waiting]) }
+                == "not healthy: not reported yet: n2 (42s left)")
         #expect(
             line {
                 $0.coordination.coordinator = nil
                 $0.coordination.voters = ["n1"]
+                $0.faults = [FaultRecord(rule: "uncoordinated", text: "there is no coordinator", subject: "plan")]
             } == "not healthy: there is no coordinator")
         // After a power cut, a voter that does not return is in no member list.
         let voter = ReasonRecord(
             rule: "unknown-voter", text: "\"cluster.voters\" lists n3, but no such member has joined")
         #expect(
-            line { $0.warnings = [voter] }
+            line { ($0.warnings, $0.faults) = ([voter], [FaultRecord(rule: voter.rule, text: "", subject: "member")]) }
                 == "not healthy: \"cluster.voters\" lists n3, but no such member has joined")
         // Holds that an operator has ordered, or that follow every change, are no trouble.
         let paused = HoldRecord(rule: "rolled-back", text: "the plan was rolled back")
@@ -241,6 +255,10 @@ import Testing
         #expect(
             line {
                 $0.partitions.underReplicated = 8
+                $0.faults = [
+                    .init(
+                        rule: "under-replicated", text: "8 partitions with too few replicas in sync", subject: "group")
+                ]
                 $0.moves = .init(
                     waiting: 3, running: 0, done: 1, failed: 0, bytesDone: 0, bytesTotal: 0, bytesPerSecond: 0)
             }
@@ -249,6 +267,9 @@ import Testing
         #expect(
             line {
                 $0.partitions.leaderless = 2
+                $0.faults = [
+                    .init(rule: "no-leader", text: "2 partitions without a leader", subject: "group"), Self.waiting,
+                ]
                 $0.coordination.holds = [
                     .init(rule: "flapping", text: "n3 came and went too often", subject: "n3", remainingSeconds: 9),
                     .init(rule: "waiting-for-members", text: "not reported yet: n1", remainingSeconds: 36),
@@ -260,6 +281,7 @@ import Testing
         #expect(
             line {
                 $0.partitions.leaderless = 1
+                $0.faults = [.init(rule: "no-leader", text: "1 partition without a leader", subject: "group")]
                 $0.coordination.coordinator = nil
             }
                 == "not healthy: 1 partition without a leader; there is no coordinator: start a majority of "
@@ -282,12 +304,12 @@ import Testing
                 == "healthy, but there is a problem with the broker's adapter: the command exited with status 1; its "
                 + "error was: no cookie")
         #expect(
-            line { $0.broker = broker(.expired, true) }.hasPrefix(
+            line { ($0.broker, $0.faults) = (broker(.expired, true), [Self.notReady]) }.hasPrefix(
                 "not healthy: the broker's adapter has not reported for 40s: the command exited"))
         #expect(line { $0.broker = broker(.reporting, false) }.hasPrefix("healthy: "))
-        // A problem that is over has no rows. An agent of 0.1.0 (protocol 1) does not say whether it is over.
+        // A problem that is over has no rows.
         #expect(BrokerRows.rows(broker(.reporting, false)).count == 1)
-        #expect(BrokerRows.rows(broker(.reporting, nil)).count == 3)
+        #expect(BrokerRows.rows(broker(.reporting, true)).count == 3)
     }
 
     /// Counters that no longer rise are not shown.

@@ -87,17 +87,6 @@ import Testing
 
     private struct Unexpected: Error {}
 
-    @Test func anEarlierAgentTellsOfMembersAndOfNothingElse() async throws {
-        try await ScriptedAgent.saying(answer(MusterClientTests.event), timeout: .seconds(600)) { client in
-            var members = client.updates().makeAsyncIterator()
-            let first = try await members.next()
-            #expect(first == .snapshot(members: [], partitions: []))
-            var partitions = client.updates(including: .partitions).makeAsyncIterator()
-            let error = await #expect(throws: MusterClientError.self) { try await partitions.next() }
-            #expect(error?.description == "this agent's events cannot include partitions: upgrade it to 0.4.0 or later")
-        }
-    }
-
     @Test func theStreamEndsWithItsClient() async throws {
         try await ScriptedAgent.saying(answer(MusterClientTests.event), timeout: .seconds(600)) { client in
             var updates = client.updates().makeAsyncIterator()

@@ -19,14 +19,6 @@ import Testing
         #expect(settings.cluster.maximumMoves == 7)
     }
 
-    /// Agents of 0.1.0 refuse such a number, so `muster topics set` warns and names its place.
-    @Test func aNumberInQuotesIsNamed() {
-        let text = "topics:\n  - {name: a, partitions: 6, replication_factor: \"2\"}\n"
-        let note = AgentSettings.quotedNumber(inTopics: text, file: "t.yaml")
-        #expect(note?.hasPrefix("t.yaml:2:50: \"replication_factor\" is the string \"2\"; agents of earlier") == true)
-        #expect(AgentSettings.quotedNumber(inTopics: text.replacing("\"", with: ""), file: "t.yaml") == nil)
-    }
-
     @Test(arguments: [
         (
             "topics: [{name: a, partitions: \"six\", replication_factor: 2}]",

@@ -117,8 +117,7 @@ struct LeaveCommand: AsyncParsableCommand, WaitingCommand {
         let deadline = ContinuousClock.now + (mayPass ? min(wait.duration, .seconds(15)) : .zero)
         while true {
             let request = PreflightRequest(leave: .immediately, flags: flags)
-            let refusal = try await client.preflight(request, acceptingEarlierAgents: true).findings.first(
-                where: \.refuses)
+            let refusal = try await client.preflight(request).findings.first(where: \.refuses)
             guard refusal != nil, .now < deadline else { return refusal }
             try await Task.sleep(for: StopQuestion.interval)
         }

@@ -16,7 +16,7 @@ struct PreflightOptions: ParsableArguments {
 
     /// Prints a dry run. Returns whether the operation would be accepted.
     func show(_ request: PreflightRequest, _ client: MusterClient, isJSON: Bool) async throws -> Bool {
-        let record = try await client.preflight(request, acceptingEarlierAgents: false)
+        let record = try await client.preflight(request)
         if request.directives?.first?.action == .confirm, let names = record.lostNodes, !isJSON {
             Terminal.print("\(names.joined(separator: ", ")) would be confirmed lost")
         }
@@ -35,7 +35,7 @@ struct PreflightOptions: ParsableArguments {
         failure: (PreflightRecord.Finding) -> CommandFailure = { CommandFailure($0) }
     ) async throws -> (findings: [PreflightRecord.Finding], flags: [String]) {
         if dryRun { throw ExitCode(try await show(request, client, isJSON: isJSON) ? 0 : Exit.refused) }
-        let record = try await client.preflight(request, acceptingEarlierAgents: true)
+        let record = try await client.preflight(request)
         let (flags, yes) = (request.flags ?? [], RiskFlag.yes.rawValue)
         let mayAsk = Terminal.isTerminal(STDIN_FILENO)
         guard let refusal = record.findings.first(where: { $0.refuses && !(mayAsk && $0.flag == yes) }) else {

@@ -68,7 +68,7 @@ struct StopQuestion: Sendable {
             let record = try await client.stopRecord(of: node, with: others, flags: flags)
             guard record.with ?? [] == others else {
                 throw CommandFailure(
-                    "this agent runs a release before 0.5.0, which checks only one node: upgrade it first",
+                    "this agent runs a release before 0.8.0, and has checked only one node: upgrade it first",
                     status: Exit.refused)
             }
             records.append(record)

@@ -146,9 +146,6 @@ struct TopicsCommand: AsyncParsableCommand {
             let text = try document()
             // Parsed here first, so that an error names the file and the line.
             let names = try AgentSettings.topics(parsing: text, file: file ?? "topics").map(\.name)
-            if let note = AgentSettings.quotedNumber(inTopics: text, file: file ?? "topics") {
-                Terminal.say("warning: \(note)")
-            }
             let request = PreflightRequest(topics: text, flags: risks.flags(yes: yes))
             try await agent.withClient { client in
                 let (_, flags) = try await preflight.check(request, client, isJSON: output.isJSON)

@@ -15,9 +15,9 @@ enum BrokerRows {
         if broker.driver == "watch", !broker.connected { text += ", not connected" }
         let changes: String = broker.desired == 0 ? "no changes" : Units.count(broker.desired, "change")
         text += "; \(Units.count(broker.replicas, "replica")), \(changes) pending"
-        let isTroubled = broker.isTroubled ?? true
+        let isTroubled = broker.isTroubled == true
         let style: Style =
-            broker.state == .expired ? .red : broker.state == .reporting && broker.isTroubled != true ? .green : .yellow
+            broker.state == .expired ? .red : broker.state == .reporting && !isTroubled ? .green : .yellow
         var rows: [[Table.Cell]] = [["broker", .init(text, style)]]
         // Problems that are over are not shown.
         guard isTroubled || broker.state != .reporting else { return rows }
@@ -32,13 +32,9 @@ enum BrokerRows {
             }
             rows.append(["broker problems", .init(counts.joined(separator: ", "), .yellow)])
         }
-        // An older agent does not say whether a problem persists. Then it is shown for ten minutes.
-        let age = broker.lastProblemAgeSeconds ?? 0
-        if let problem = broker.lastProblem, broker.state != .reporting || broker.isTroubled == true || age < 600 {
-            rows.append([
-                "last problem",
-                .init("\(Units.duration(age)) ago: \(problem)", broker.isTroubled == true ? .red : .plain),
-            ])
+        if let problem = broker.lastProblem {
+            let age = Units.duration(broker.lastProblemAgeSeconds ?? 0)
+            rows.append(["last problem", .init("\(age) ago: \(problem)", isTroubled ? .red : .plain)])
         }
         return rows
     }

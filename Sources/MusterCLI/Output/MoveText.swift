@@ -17,7 +17,7 @@ enum MoveText {
             text += "; \(Units.bytes(moves.bytesDone)) of \(Units.bytes(moves.bytesTotal)) copied"
             if moves.bytesPerSecond > 0 { text += ", \(Units.bytes(moves.bytesPerSecond))/s" }
         }
-        if !isHeld, let seconds = secondsLeft(moves) { text += ", \(Units.duration(seconds)) left" }
+        if !isHeld, let seconds = moves.remainingSeconds { text += ", \(Units.duration(seconds)) left" }
         return .init(text, moves.running + moves.waiting > 0 ? .yellow : moves.failed > 0 ? .red : .green)
     }
 
@@ -35,13 +35,6 @@ enum MoveText {
     /// The same as lines, for output that is no terminal.
     static func lines(_ moves: Status.Moves, holds: [HoldRecord]) -> [WatchedLine] {
         [watched(moves, holds: holds)] + obstacles(to: moves).map { WatchedLine("\($0.title): \($0.text)") }
-    }
-
-    /// Agents before 0.4.0 tell only bytes. Later ones give no time while a move is blocked.
-    private static func secondsLeft(_ moves: Status.Moves) -> Double? {
-        guard moves.remainingSeconds == nil, moves.repairs == nil else { return moves.remainingSeconds }
-        guard moves.bytesPerSecond > 0, moves.running + moves.waiting > 0, moves.bytesTotal > 0 else { return nil }
-        return Double(moves.bytesTotal - min(moves.bytesDone, moves.bytesTotal)) / Double(moves.bytesPerSecond)
     }
 
     /// The moves for output that is no terminal: a new line after every move, and after every tenth of the copying.

@@ -10,7 +10,7 @@ enum StatusTable {
             .joined(separator: "\n")
     }
 
-    /// The first line, as the agent words it. For an agent of an older release, this program words it.
+    /// The first line, as the agent words it.
     static func headline(_ status: Status) -> Table.Cell {
         let problems = StatusHeadline.problems(status)
         let text = status.headline ?? StatusHeadline.line(status, problems: problems)

@@ -8,10 +8,9 @@ import SidecarConfiguration
 extension ClusterPortrait {
     /// The cluster that an agent knows.
     ///
-    /// - Parameter setup: nil from an agent before 0.4.0.
     init(
         agent: String, driver: String?, voters: [String]?, _ members: [MemberRecord], topics: [TopicRecord],
-        _ partitions: [PartitionRecord], _ setup: SetupRecord?
+        _ partitions: [PartitionRecord], _ setup: SetupRecord
     ) {
         self.init(cluster: ClusterFile(nodes: [], partitions: []))
         if topics.contains(where: { $0.constraints?.pin != nil || $0.constraints?.excludeLeader != nil }) {
@@ -28,14 +27,14 @@ extension ClusterPortrait {
         cluster.omissions += Omission.unmanaged.phrase(partitions.count - managed.count)
         cluster.omissions += Omission.reassigning.phrase(managed.count(where: \.isBeingReassigned))
         brokers = Self.brokers(of: driver, managed)
-        (self.voters, settings, brokerless) = (voters, setup?.settings, Set(setup?.brokerless ?? []))
+        (self.voters, settings, brokerless) = (voters, setup.settings, Set(setup.brokerless))
         let agents = Dictionary(members.compactMap { member in member.broker.map { ($0, member.name) } }) { first, _ in
             first
         }
-        for record in managed { add(record, preferred: setup?.preferredLeaders[record.name].map { agents[$0] ?? $0 }) }
+        for record in managed { add(record, preferred: setup.preferredLeaders[record.name].map { agents[$0] ?? $0 }) }
         addNodes(members, running: Set(managed.flatMap(\.replicas).filter { $0.state != .missing }.map(\.member)))
-        cluster.quorum = setup?.quorum.map { agents[$0] ?? $0 } ?? []
-        for confinement in setup?.confinements ?? [] {
+        cluster.quorum = setup.quorum.map { agents[$0] ?? $0 }
+        for confinement in setup.confinements {
             for id in confinement.partitions.compactMap(PartitionID.init) { confinements[id] = confinement.members }
         }
         addRoom(of: members, setup, asked: agent)
@@ -105,15 +104,15 @@ extension ClusterPortrait {
 
     /// Agents tell each other their room, and not their disks. So the others' disks get the size of the asked agent's, and
     /// as much other data as leaves them their real room.
-    private mutating func addRoom(of members: [MemberRecord], _ setup: SetupRecord?, asked: String) {
+    private mutating func addRoom(of members: [MemberRecord], _ setup: SetupRecord, asked: String) {
         let rooms = Dictionary(members.compactMap { member in member.room.map { (member.name, $0) } }) { first, _ in
             first
         }
         let holdings = holdings
         for (index, node) in cluster.nodes.enumerated() {
-            guard let own = setup?.disk, brokers != .own, setup?.capacities[node.id] == nil, let room = rooms[node.id]
+            guard let own = setup.disk, brokers != .own, setup.capacities[node.id] == nil, let room = rooms[node.id]
             else {
-                cluster.nodes[index].capacity = setup?.capacities[node.id] ?? rooms[node.id]
+                cluster.nodes[index].capacity = setup.capacities[node.id] ?? rooms[node.id]
                 continue
             }
             guard node.id != asked else {

@@ -2,14 +2,12 @@ import MusterAPI
 import MusterClient
 
 extension MusterClient {
-    /// Sends requests that agents know since 0.4.0. A refusal ends the command with its own status.
+    /// Requests an operation. A refusal ends the command with its own status.
     static func ordering<Result>(_ body: () async throws -> Result) async throws -> Result {
         do {
             return try await body()
         } catch MusterClientError.refused(let problem) where problem.status == 409 {
             throw CommandFailure(problem.description.noting(problem.type) + problem.advice, status: Exit.refused)
-        } catch MusterClientError.refused(let problem) where problem.type == "not-found" {
-            throw CommandFailure("this agent runs a release before 0.4.0: upgrade it first", status: Exit.refused)
         }
     }
 

@@ -157,7 +157,7 @@ struct RollCommand: AsyncParsableCommand {
         -> [String]
     {
         let setup = try await client.setup()
-        let brokerless = setup?.brokerless ?? []
+        let brokerless = setup.brokerless
         let brokers = members.filter { !brokerless.contains($0.name) }
         let withAdapters = brokers.filter { $0.broker != nil }
         let names =
@@ -166,7 +166,7 @@ struct RollCommand: AsyncParsableCommand {
             : try await choice.names(client) { !brokerless.contains($0.name) }
         if let former = last.flatMap(Roll.init) { return former.completing(names) }
         // Otherwise its successor would be restarted, too, which costs a second failover.
-        let leader = withAdapters.first { choice.node.isEmpty && $0.broker == setup?.fixedQuorumLeader }
+        let leader = withAdapters.first { choice.node.isEmpty && $0.broker == setup.fixedQuorumLeader }
         return Roll.order(names, last: leader?.name)
     }
 

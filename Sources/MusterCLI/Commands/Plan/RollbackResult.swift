@@ -9,8 +9,7 @@ enum RollbackResult {
     /// What a rollback that starts now will leave out, such as moves between disks.
     static func omissions(_ client: MusterClient) async throws -> [String] {
         let request = PreflightRequest(directives: [DirectiveRequest(.rollback)])
-        return try await client.preflight(request, acceptingEarlierAgents: true).findings.filter { !$0.refuses }.map(
-            \.text)
+        return try await client.preflight(request).findings.filter { !$0.refuses }.map(\.text)
     }
 
     /// Nil if the rollback is complete.
