@@ -54,15 +54,6 @@ import Testing
             failures.map(\.detail) == (holds ? [] : ["at 50.000 s: n1 does not report it (it reports member-missing)"]))
     }
 
-    @Test(arguments: [
-        ("which misses n5", Statement.code("group-down", about: ["n5"])),
-        ("too few members in sync in quorum controllers", .code("group-down", about: [])),
-        ("quorum controllers, which misses n5", .code("group-down", about: ["n5"])),
-        ("it is healthy", .text("it is healthy")),
-    ]) func aRewordedQuoteStandsForItsCode(quote: String, statement: Statement) {
-        #expect(Statement(quoting: quote) == statement)
-    }
-
     @Test func agreementAcrossASplit() throws {
         let failures = try failures(
             """

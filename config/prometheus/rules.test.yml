@@ -231,9 +231,6 @@ tests:
       - {series: 'muster_balancer_state{cluster="c", member="n1", instance="a", state="paused"}', values: 1x900}
       - {series: 'muster_balancer_state{cluster="c", member="n1", instance="a", state="off"}', values: 1x900}
       - {series: 'muster_balancer_state{cluster="c", member="n1", instance="a", state="stalled"}', values: 0x900}
-      # An agent of an earlier release.
-      - {series: 'muster_coordinator{cluster="old", member="m1", instance="d"}', values: 1x900}
-      - {series: 'muster_holds{cluster="old", member="m1", instance="d", rule="rolled-back"}', values: 1x900}
     alert_rule_test:
       - {eval_time: 13h, alertname: MusterPlansStalled, exp_alerts: []}
       - {eval_time: 13h, alertname: MusterNobodyCoordinates, exp_alerts: []}
@@ -243,10 +240,6 @@ tests:
           - exp_labels: {severity: warning, cluster: c}
             exp_annotations:
               summary: Repairs and rebalancing in c have been paused for 12 hours
-              runbook: "config/manual/monitoring.md#musterplanspaused"
-          - exp_labels: {severity: warning, cluster: old}
-            exp_annotations:
-              summary: Repairs and rebalancing in old have been paused for 12 hours
               runbook: "config/manual/monitoring.md#musterplanspaused"
       - eval_time: 14h
         alertname: MusterNobodyCoordinates

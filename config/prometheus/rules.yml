@@ -88,6 +88,7 @@ groups:
           summary: "A disk in {{ $labels.cluster }} is nearly full or has failed ({{ $labels.rule }}): see 'muster status'"
           runbook: "config/manual/monitoring.md#musterdiskindanger"
 
+      # Agents of 0.8.0 also report "off" while plans are paused.
       - alert: MusterNobodyCoordinates
         expr: |
           sum by (cluster) (muster_coordinator) == 0
@@ -108,9 +109,7 @@ groups:
           runbook: "config/manual/monitoring.md#musterplansstalled"
 
       - alert: MusterPlansPaused
-        expr: |
-          max by (cluster) (
-            muster_balancer_state{state="paused"} or on (instance) muster_holds{rule=~"paused|rolled-back"}) > 0
+        expr: max by (cluster) (muster_balancer_state{state="paused"}) > 0
         for: 12h
         labels: {severity: warning}
         annotations:

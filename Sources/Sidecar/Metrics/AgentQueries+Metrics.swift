@@ -118,8 +118,8 @@ extension AgentQueries {
             MetricFamily("muster_coordinator_epoch", "The epoch of the latest coordinator.", coordination.epoch),
             MetricFamily(
                 "muster_balancer_state",
-                "Rebalancing state: 1 for the current state, 0 for the others. While paused, off is also 1.",
-                by: "state", BalancerState.allCases.map { ($0.rawValue, state.isTold(as: $0) ? 1 : 0) }),
+                "Rebalancing state: 1 for the current state, 0 for the others.",
+                by: "state", BalancerState.allCases.map { ($0.rawValue, $0 == state ? 1 : 0) }),
             MetricFamily(
                 "muster_holds", "Conditions that block moves, by rule.", by: "rule",
                 Self.byRule(coordination.holds.map(\.rule))),

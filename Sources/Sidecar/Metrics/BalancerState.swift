@@ -31,8 +31,4 @@ enum BalancerState: String, CaseIterable {
                 view.plan?.moves.contains { !$0.state.isOver } == true ? .inProgress : .ready
             }
     }
-
-    /// Whether to report a state as the present one. Earlier releases reported paused plans as ``off``, and dashboards
-    /// may depend on that.
-    func isTold(as state: BalancerState) -> Bool { state == self || state == .off && self == .paused }
 }

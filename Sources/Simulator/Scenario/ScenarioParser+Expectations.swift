@@ -178,7 +178,7 @@ extension ScenarioParser {
             try refuse(["is", "among", "by"])
             let (text, observers) = (try reader.text("says") ?? "", try readObservers(reader))
             (claim, what) = (
-                .eventuallySays(Statement(quoting: text), observers: observers, window: window),
+                .eventuallySays(.text(text), observers: observers, window: window),
                 "'\(text)' is said at \(observers.text)"
             )
         case "reports":

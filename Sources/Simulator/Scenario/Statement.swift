@@ -7,22 +7,6 @@ enum Statement: Hashable, Sendable {
     /// A fault, warning, hold, refusal or wait with this code, whose message mentions all of these names.
     case code(String, about: [String])
 
-    /// Phrases that scenarios of earlier releases quote, and that no message contains any more. Names may follow them.
-    private static let reworded: [(phrase: String, code: String)] = [
-        ("which misses ", "group-down"),
-        ("too few members in sync in quorum controllers", "group-down"),
-    ]
-
-    /// The statement of `says`.
-    init(quoting text: String) {
-        for (phrase, code) in Self.reworded {
-            guard let range = text.firstRange(of: phrase) else { continue }
-            self = .code(code, about: Self.words(in: text[range.upperBound...]))
-            return
-        }
-        self = .text(text)
-    }
-
     /// Whether an agent makes it.
     ///
     /// - Parameter remarks: the agent's messages that have no code.

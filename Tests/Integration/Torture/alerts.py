@@ -10,7 +10,7 @@ LIMITS = {
     "MusterPartitionsUnderReplicated": ("muster_under_replicated_partitions", 0, 1800),
     "MusterDiskInDanger": (r'muster_warnings\{.*rule="disk-(nearly-full|failed)"', 0, 120),
     "MusterPlansStalled": (r'muster_balancer_state\{.*state="stalled"', 0, 600),
-    "MusterPlansPaused": (r'muster_balancer_state\{.*state="paused"|muster_holds\{.*rule="(paused|rolled-back)"', 0, 43200),
+    "MusterPlansPaused": (r'muster_balancer_state\{.*state="paused"', 0, 43200),
     "MusterMovesFail": (r'muster_moves_total\{.*result="(failed|stalled)"', 3, 0), "MusterWarning": ("muster_warnings", 0, 600)}
 WAITS = {name: wait for name, (_, _, wait) in LIMITS.items()} | {
     "MusterNobodyCoordinates": 120, "MusterAgentDown": 120, "MusterAgentNotReady": 300}

@@ -98,7 +98,7 @@ def draw(seed: int, count: int) -> list[Round]:
 
 
 def with_modes(rounds: list[Round], seed: int) -> list[Round]:
-    """The same rounds, each with a drawn mode. Releases before 0.3.0 have no modes, and meet the same faults without them."""
+    """The same rounds, each with a drawn mode."""
     chance = random.Random(f"modes of {seed}")
     balance = chance.choice(["counts", "load"])
     return [replace(round, act=chance.choices(list(ACTS), list(ACTS.values()))[0], balance=balance) for round in rounds]

@@ -169,16 +169,12 @@ class Witness:
             cluster, begin = self.cluster, self.cluster.now()
             code, body = self.get("/v1/status", node)
             status: dict[str, Any] = json.loads(body) if code == 200 else {"healthy": False}
-            if "healthy" in status:
-                verdict = 0 if status["healthy"] else 5 if code else 1
-                headline = cluster.shortened(status.get("headline", ""))
-                rules = [fault["rule"] for fault in status.get("faults", [])]
-                self.history.answers.append(Answer("health", node, begin, cluster.now(), verdict, headline, rules))
-                if code == 200:
-                    self.history.notices.append(holds.notice(status, cluster.now()))
-            else:       # up to 0.2.0
-                self.history.answers.append(cluster.ask("health", node))
-                time.sleep(2)
+            verdict = 0 if status["healthy"] else 5 if code else 1
+            headline = cluster.shortened(status.get("headline", ""))
+            rules = [fault["rule"] for fault in status.get("faults", [])]
+            self.history.answers.append(Answer("health", node, begin, cluster.now(), verdict, headline, rules))
+            if code == 200:
+                self.history.notices.append(holds.notice(status, cluster.now()))
             begin, (code, _) = cluster.now(), self.get("/readyz", node)
             self.history.answers.append(Answer("/readyz", node, begin, cluster.now(), {200: 0, 0: 1}.get(code, 5)))
 

@@ -121,7 +121,7 @@ import Testing
             view.coordination.holds = [hold.view(at: Instant(nanoseconds: 0))]
             #expect(BalancerState(view, hasVoters: true) == .paused, "\(hold)")
             let lines = metrics(of: view).filter { $0.hasPrefix("muster_balancer_state{") && $0.hasSuffix(" 1") }
-            #expect(lines == [#"muster_balancer_state{state="off"} 1"#, #"muster_balancer_state{state="paused"} 1"#])
+            #expect(lines == [#"muster_balancer_state{state="paused"} 1"#])
             #expect(!hold.view(at: end).isTrouble)
         }
         let others: [Hold] = [

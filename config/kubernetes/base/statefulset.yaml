@@ -42,7 +42,7 @@ spec:
           restartPolicy: Always
           args: [agent, --config, /etc/muster/muster.yaml]
           env:
-            # The same as `muster sidecar run --copy-to`. Images before 0.3.0 ignore it, and use the second halves of the hooks.
+            # The same as `muster sidecar run --copy-to`.
             - name: MUSTER_SIDECAR
               value: /opt/muster
             - name: POD_IP
@@ -94,7 +94,7 @@ spec:
             # For overlays in which the broker's hook waits for this file.
             preStop:
               exec:
-                command: [sh, -c, "muster sidecar stop || muster ok-to-stop --self --hand-over --wait 55m; touch /run/muster/broker-may-stop"]
+                command: [sh, -c, "muster sidecar stop; touch /run/muster/broker-may-stop"]
           resources:
             # No processor limit: other members would take a throttled agent for dead.
             requests:
@@ -129,7 +129,7 @@ spec:
             # Moves the leaders off, and keeps the broker running while the agent knows that stopping would hurt.
             preStop:
               exec:
-                command: [sh, -c, "/opt/muster/bin/muster sidecar stop || until [ -e /run/muster/broker-may-stop ]; do sleep 1; done"]
+                command: [/opt/muster/bin/muster, sidecar, stop]
           securityContext:
             allowPrivilegeEscalation: false
             capabilities:
