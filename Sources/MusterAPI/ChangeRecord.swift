@@ -15,7 +15,7 @@ public struct ChangeRecord: Hashable, Codable, Sendable {
     public var removed: [EventRecord.Member]?
     /// The members that have joined or returned; only in a change.
     public var added: [EventRecord.Member]?
-    /// When the agent wrote the line, in UTC: `2026-01-31T12:00:00.000Z`. Nil from an agent of 0.1.0 (protocol 1).
+    /// When the agent wrote the line, in UTC: `2026-01-31T12:00:00.000Z`.
     public var time: String?
 
     /// Creates a snapshot.

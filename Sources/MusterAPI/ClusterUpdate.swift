@@ -42,7 +42,7 @@ public enum ClusterUpdate: Hashable, Sendable {
         public var domain: [String]
         /// Its labels; empty if they are not known yet.
         public var tags: [String: String]
-        /// Whether it has left temporarily or permanently; nil in other states, and from an agent of 0.3.0 or earlier.
+        /// Whether it has left temporarily or permanently; nil in other states.
         public var departure: Departure?
 
         /// Creates a member.

@@ -33,7 +33,7 @@ public struct EventRecord: Hashable, Codable, Sendable {
 
     /// Whether a member has left temporarily or permanently.
     public enum Departure: String, Hashable, Codable, Sendable, CaseIterable {
-        /// The member's process has stopped, as for a restart. A member of 0.3.0 or earlier always seems to leave for now.
+        /// The member's process has stopped, as for a restart.
         case forNow
         /// The member has left the cluster for good, or an operator has removed it.
         case forGood
@@ -51,12 +51,11 @@ public struct EventRecord: Hashable, Codable, Sendable {
         public var state: MemberRecordState
         /// Its incarnation: the version of its own updates about itself.
         public var incarnation: String
-        /// Its failure domains, outermost first. Nil if they are not known yet, or if the agent is of 0.3.0 or earlier.
+        /// Its failure domains, outermost first. Nil if they are not known yet.
         public var domain: [String]?
-        /// Its labels. Nil if they are not known yet, or if the agent is of 0.3.0 or earlier.
+        /// Its labels. Nil if they are not known yet.
         public var tags: [String: String]?
-        /// Whether it has left temporarily or permanently; only in the state `left`. Nil in batched changes, and from
-        /// an agent of 0.3.0 or earlier.
+        /// Whether it has left temporarily or permanently; only in the state `left`. Nil in batched changes.
         public var departure: Departure?
 
         /// Creates a member.
@@ -82,7 +81,7 @@ public struct EventRecord: Hashable, Codable, Sendable {
     public var change: Change?
     /// The member after the change; only in a change.
     public var member: Member?
-    /// When the agent wrote the line, in UTC: `2026-01-31T12:00:00.000Z`. Nil from an agent of 0.1.0 (protocol 1).
+    /// When the agent wrote the line, in UTC: `2026-01-31T12:00:00.000Z`.
     public var time: String?
 
     /// Creates a snapshot.

@@ -45,12 +45,11 @@ public struct MemberRecord: Hashable, Codable, Sendable {
     public var leaders: Int
     /// For how many seconds it has been in its state, as seen by the queried agent.
     public var stateSeconds: Double
-    /// Its version of the cluster's protocol; nil if not known yet, or if the queried agent is of 0.1.0 (protocol 1).
+    /// Its version of the cluster's protocol; nil if not known yet.
     public var protocolVersion: Int?
-    /// Its release; nil if not known yet, or if it is 0.1.0 (protocol 1).
+    /// Its release; nil if not known yet.
     public var version: String?
-    /// The fingerprints of its keys, that of the key in use first; nil if not known yet, or if it runs
-    /// 0.1.0 (protocol 1).
+    /// The fingerprints of its keys, that of the key in use first; nil if not known yet.
     public var keys: [String]?
     /// Its broker's capacity for replicas in bytes, including those that it holds. 0: its disk is full. Nil if the
     /// broker does not report it, or if `node.capacity` is set.
@@ -63,7 +62,7 @@ public struct MemberRecord: Hashable, Codable, Sendable {
     public var onlyCopies: String?
     /// What its broker has that Muster cannot see or cannot report, as text: `3 groups`. Nil if there is nothing.
     public var unseen: String?
-    /// The bytes of its replicas; nil from older agents.
+    /// The bytes of its replicas.
     public var bytes: UInt64?
     /// The bytes that are written to its replicas per second, averaged over some hours. Nil if no broker has reported
     /// it.

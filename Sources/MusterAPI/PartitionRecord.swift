@@ -100,9 +100,9 @@ public struct PartitionRecord: Hashable, Codable, Sendable {
     public var configIndex: UInt64
     /// The bytes that are written to it per second, averaged over some hours. Nil if no broker has reported it.
     public var traffic: UInt64?
-    /// Whether it accepts writes. Nil from agents before 0.4.0.
+    /// Whether it accepts writes.
     public var takesWrites: Bool?
-    /// How many replicas must be in sync for a write: their majority, or the broker's minimum. Nil from agents before 0.4.0.
+    /// How many replicas must be in sync for a write: their majority, or the broker's minimum.
     public var neededForWrites: Int?
 
     /// Creates a record.

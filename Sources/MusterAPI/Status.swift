@@ -36,7 +36,7 @@ public struct Status: Hashable, Codable, Sendable {
         /// Leaderless partitions with no recent report from their last leader, which may still lead. Nil if there are
         /// none.
         public var leaderUnknown: Int?
-        /// Partitions that are unavailable for writes. Nil from agents before 0.4.0.
+        /// Partitions that are unavailable for writes.
         public var unavailable: Int?
         /// Partitions that the broker is reassigning, for Muster, an operator or another tool. Nil if there are none.
         public var reassigning: Int?
@@ -63,9 +63,9 @@ public struct Status: Hashable, Codable, Sendable {
         public var epoch: UInt64
         /// Whether this agent is the coordinator.
         public var isLocal: Bool
-        /// The names of the current voters; nil from older agents.
+        /// The names of the current voters.
         public var voters: [String]?
-        /// How many more voters may fail; negative if the majority is lost. Nil without voters, and from agents before 0.4.0.
+        /// How many more voters may fail; negative if the majority is lost. Nil without voters.
         public var spareVoters: Int?
         /// For how many seconds there has been no majority of the voters, as the agent sees it; nil if there is one.
         public var quorumLostSeconds: Double?
@@ -106,7 +106,7 @@ public struct Status: Hashable, Codable, Sendable {
         public var refused: [RefusalRecord]?
         /// Why other moves that have begun copy nothing, once for each reason; nil if there are none.
         public var blocked: [RefusalRecord]?
-        /// The moves that are copying a missing replica, or are about to. Nil from agents before 0.4.0.
+        /// The moves that are copying a missing replica, or are about to.
         public var repairs: Int?
         /// How long the open moves are likely to take; nil if there are none, if one is blocked, or if that is not known.
         public var remainingSeconds: Double?
@@ -183,11 +183,11 @@ public struct Status: Hashable, Codable, Sendable {
     public var absent: [String]?
     /// Absent members whose names new members have, because their hosts were reinstalled. Nil if there are none.
     public var replaced: [String]?
-    /// Everything that keeps the cluster from being healthy. Nil from agents before 0.4.0.
+    /// Everything that keeps the cluster from being healthy.
     public var faults: [FaultRecord]?
-    /// What an operator can do about the faults and holds. Nil from agents before 0.5.0.
+    /// What an operator can do about the faults and holds.
     public var remedies: [RemedyRecord]?
-    /// What the broker calls a partition: `partition`, `queue` or `stream`. Nil from agents before 0.4.0.
+    /// What the broker calls a partition: `partition`, `queue` or `stream`.
     public var noun: String?
     /// Members by state, including this one.
     public var members: Members
@@ -199,7 +199,7 @@ public struct Status: Hashable, Codable, Sendable {
     public var moves: Moves?
     /// The disks of each present member whose broker responds and has several, by the member's name. Nil if there is none.
     public var disks: [String: DisksRecord]?
-    /// The automation mode of the most conservative voter: `never`, `on-events` or `always`. Nil from older agents.
+    /// The automation mode of the most conservative voter: `never`, `on-events` or `always`.
     public var act: String?
     /// What waits for an operator's approval; nil if nothing does.
     public var proposal: ProposalRecord?

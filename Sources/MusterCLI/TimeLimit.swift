@@ -1,6 +1,6 @@
 import ArgumentParser
 
-/// The value of an option that took only seconds before 0.5.0. Such a number keeps its range and its meaning.
+/// The value of an option that takes a time with units, or a number of seconds.
 enum TimeLimit: Hashable {
     case seconds(Double)
     case withUnit(Span)

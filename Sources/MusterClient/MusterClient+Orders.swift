@@ -2,7 +2,7 @@ public import MusterAPI
 import NIOCore
 import NIOHTTP1
 
-/// Orders that agents know since 0.4.0. A refusal is ``MusterClientError/refused(_:)``, with its rule as the problem's type.
+/// Requests for operations. A refusal is ``MusterClientError/refused(_:)``, with its rule as the problem's type.
 extension MusterClient {
     /// How much longer an agent may take for an order that it first tries out with a plan.
     static let trialTime = TimeAmount.seconds(60)

@@ -3,7 +3,7 @@ public import MusterAPI
 import NIOCore
 import NIOHTTP1
 
-/// The preflight, and the operations that accept its risks with flags. Agents know both since 0.5.0.
+/// The preflight, and the operations that accept its risks with flags.
 extension MusterClient {
     /// What an operation would make unavailable, weaken and move. Nothing changes.
     public func preflight(_ request: PreflightRequest) async throws(MusterClientError) -> PreflightRecord {

@@ -423,7 +423,7 @@ public final class MusterClient: Sendable {
         do throws(MusterClientError) {
             return Array(try await send(APIPath.recording, method: .GET, accepting: [200]).1.readableBytesView)
         } catch {
-            // An older release does not know this path.
+            // Recording is off.
             if case .refused(let problem) = error, problem.status == 404 { return nil }
             throw error
         }

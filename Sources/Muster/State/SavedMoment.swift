@@ -6,7 +6,7 @@ import SystemCalls
 /// It uses the host's monotonic clock, which works until the host restarts. The wall clock may be set at any time, and
 /// a maintenance window that ends too early costs copies. The time of a host's restart is not counted.
 ///
-/// It follows the directives in their file. Agents of 0.1.0 read the directives, and stop at its first byte.
+/// It follows the directives in their file.
 struct SavedMoment: Equatable {
     private static let marker: [UInt8] = [0xFF] + Array("saved".utf8)
     private static let nameLength = 36

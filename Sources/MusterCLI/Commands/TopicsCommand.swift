@@ -123,7 +123,7 @@ struct TopicsCommand: AsyncParsableCommand {
             }
         }
 
-        /// The limit of the wait. Seconds without a unit only limit each answer, as before 0.5.0.
+        /// The limit of the wait. Seconds without a unit only limit each answer.
         var limit: Span? { waiting.limit ?? agent.answer.timeout?.span }
 
         func run() async throws {

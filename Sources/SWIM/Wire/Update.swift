@@ -32,7 +32,7 @@ struct Update {
 
     /// The age of a removed member: longer than any real one.
     static let endlessAge = UInt32.max
-    /// Whether an operator has removed the member for good. Members of 0.1.0 (protocol 1) read this as a leave.
+    /// Whether an operator has removed the member for good.
     var isRemoval: Bool { state == .left && age == Update.endlessAge }
 
     /// Reads a claim without allocating; the name is checked but stays in the packet.

@@ -136,7 +136,7 @@ extension ClusterNode {
             members[index].scheduling = scheduling
             members[index].schedulingRemaining = remaining
             if !scheduling.isLeaving { members[index].replicasToMove = 0 }
-            // Beside earlier releases it is not published, and `muster leave` needs it.
+            // While a member runs 0.8.0, not all of this is published, and `muster leave` needs it.
             if members[index].member.id == local {
                 members[index].attributes?.facts.unmoved = polledBroker?.unmoved?.text
                 members[index].attributes?.facts.onlyCopies = polledBroker?.unmoved?.onlyCopies

@@ -39,14 +39,14 @@ package struct BrokerComplaint: Hashable, Codable, Sendable {
 
     /// The most bytes of a text, because all complaints must fit into one packet with the node's attributes.
     private static let longestText = 100
-    /// Begins the text of a complaint about stray voters. It has no kind of its own, so that 0.7.0 can read it.
+    /// Begins the text of a complaint about stray voters. It has no kind of its own on the wire.
     private static let strayVoterPrefix = "the voter list of "
 
     package let kind: Kind
     /// What it is about, for people: `disk, memory`.
     ///
     /// For ``Kind/watchedGroup`` it lists groups, or is a statement with a semicolon: `controller 11 is down; 2 of 3
-    /// are left`. Releases up to 0.6.0 send only lists.
+    /// are left`.
     package let text: String
     /// The broker's command for the first of the groups or alarms that it is about; nil if there is none.
     package let remedy: String?

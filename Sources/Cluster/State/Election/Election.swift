@@ -80,7 +80,7 @@ struct Election: ~Copyable {
         try parts.exchange(&candidate)
     }
 
-    /// Reads or writes the rest, in the order of 0.1.0 (protocol 3).
+    /// Reads or writes the rest.
     mutating func exchange(with parts: inout CheckpointParts) throws {
         try parts.exchange(&heardHolds)
         try parts.exchange(&random)

@@ -7,8 +7,7 @@ extension NodeAttributes {
     package static let firstProtocolVersion = 1
     /// The protocol version of this release. Formats that are new in it are sent once every present member reads them.
     package static let currentProtocolVersion = 11
-    /// A node publishes its protocol version as a label, because 0.1.0 (protocol 1) reads everything after the capacity
-    /// as labels.
+    /// A node publishes its protocol version as a label, because members read everything after the capacity as labels.
     private static let protocolVersionKey = "muster.protocol"
     /// The broker's name and the settings that should be equal on all members are published in the same way.
     private static let brokerNameKey = "muster.broker"

@@ -2,14 +2,13 @@ import SWIM
 
 /// How far a node is that is about to stop, as it publishes it.
 package enum StopStage: String, Hashable, Codable, Sendable {
-    /// Its host shuts down later. Other stops count it as gone, but it keeps its leaders. Releases before 0.6.0 read
-    /// this word as ``asked``.
+    /// Its host shuts down later. Other stops count it as gone, but it keeps its leaders.
     case scheduled
     /// It hands its leaders over, and waits until it can stop.
     case asked
     /// It stops now.
     case agreed
-    /// It leaves now, for good. 0.2.0 and 0.3.0 read this word as ``asked``.
+    /// It leaves now, for good.
     case gone
 }
 

@@ -20,7 +20,7 @@ struct TenureAnnouncement: Hashable, Codable, Sendable {
     var holdPages = 0
     /// Pages with versions below this are of an earlier tenure and void.
     var floor: UInt64 = 0
-    /// What the coordinator proposes. Only members that speak version 5 read it.
+    /// What the coordinator proposes.
     var proposal: ProposalSummary?
     /// The number of pages of the proposal's moves.
     var proposalPages = 0

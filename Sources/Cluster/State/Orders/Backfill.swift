@@ -12,7 +12,7 @@ struct Backfill: Hashable, Codable {
     var node: String
     /// Whether it gets replicas, too.
     var isForReplicas: Bool
-    /// The most leaders that it gets, even if its share is larger. Only a coordinator of 0.3.0 sets a limit.
+    /// The most leaders that it gets, even if its share is larger. Only records that 0.3.0 has stored have a limit.
     var leaders = Backfill.anyLeaders
 }
 

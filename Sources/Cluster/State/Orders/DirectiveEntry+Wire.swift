@@ -2,7 +2,7 @@ import Placement
 import SWIM
 
 extension DirectiveEntry {
-    /// A new rack is sent as a rivalry for this partition, so that a coordinator of 0.5.0 obeys it during an upgrade.
+    /// A new rack is sent and stored as a rivalry for this partition.
     private static let newRackMark = PartitionID(topic: "muster.new-rack", index: 0)
 
     /// The kind of a record on the wire and on disk.

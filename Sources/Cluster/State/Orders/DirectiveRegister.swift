@@ -105,7 +105,7 @@ struct DirectiveRegister: Codable {
         records[position(of: .disk("", path: ""))...].filter { $0.isActive && $0.diskOrder != nil }
     }
 
-    /// Equal for registers with the same orders. Restarts are left out, because members of 0.4.0 do not get them.
+    /// Equal for registers with the same orders. Restarts and later subjects are left out, as in 0.8.0.
     var digest: UInt64 {
         records[..<position(of: .restart(""))].reduce(0) {
             RandomGenerator.mix($0 ^ $1.author.low &+ 2 &* $1.stamp &+ ($1.isActive ? 1 : 0))

@@ -50,7 +50,7 @@ struct Orders: ~Copyable {
         return declaredTopics.filter { !names.contains($0.name) } + agreed
     }
 
-    /// Reads or writes everything in a checkpoint, in the order of 0.1.0 (protocol 3).
+    /// Reads or writes everything in a checkpoint.
     mutating func exchange(with parts: inout CheckpointParts) throws {
         try parts.exchange(&directives)
         try parts.exchange(&pages)

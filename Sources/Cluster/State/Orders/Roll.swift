@@ -101,9 +101,9 @@ struct RollProgress: Hashable, Codable {
     enum State: String, Codable {
         /// It may restart, and has not.
         case ready
-        /// It has restarted. The comma makes agents of 0.4.0 ignore this; they take any single word for ``ready``.
+        /// It has restarted.
         case restarted = "seen,restart"
-        /// Its command has ended, and a shutdown of its host is scheduled. Earlier releases ignore this word.
+        /// Its command has ended, and a shutdown of its host is scheduled.
         case shutdownScheduled = "scheduled,shutdown"
         /// Its broker is well again.
         case back

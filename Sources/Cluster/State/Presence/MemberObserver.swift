@@ -73,7 +73,7 @@ struct MemberObserver: ~Copyable {
         voterObservations.quorum = max(1, min(configuration.recoverConfirmations, majority))
     }
 
-    /// Reads or writes all parts of a checkpoint, in the order of 0.1.0 (protocol 3).
+    /// Reads or writes all parts of a checkpoint.
     mutating func exchange(with parts: inout CheckpointParts) throws {
         try parts.exchange(&memory)
         try parts.exchange(&records)

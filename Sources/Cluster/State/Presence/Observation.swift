@@ -8,7 +8,7 @@ struct Observation: Hashable, Codable {
     var absence: Nanoseconds?
     /// How much longer it gets no new replicas because it came and went too often; 0 if it is not on probation.
     var probation: Nanoseconds = 0
-    /// The member's name and its last attributes. They are published for new voters, and by 0.1.0 (protocol 1).
+    /// The member's name and its last attributes. They are published for new voters.
     var name = ""
     var attributes: NodeAttributes?
 

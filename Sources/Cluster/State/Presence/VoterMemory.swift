@@ -244,8 +244,8 @@ struct VoterMemory: Codable {
     }
 
     /// number of members · members · ranges of partitions · a zero and the names of the members' brokers, if any are
-    /// known. Empty if there are neither members nor partitions. An earlier release stops at the zero, because no range
-    /// begins with one. Each creator follows like a name, of a member that earlier releases do not find.
+    /// known. Empty if there are neither members nor partitions. No range begins with a zero. Each creator follows
+    /// like a name, of a member that does not exist.
     var bytes: [UInt8] {
         guard !members.isEmpty || !existence.isEmpty || !creators.isEmpty else { return [] }
         var writer = ValueWriter()

@@ -49,6 +49,6 @@ struct ForceOption: ParsableArguments {
     @Flag(help: "Start even if some replicas cannot be placed elsewhere, or have to wait. Those stay.")
     var force = false
 
-    /// The request's field; nil without the option, because older agents reject the field.
+    /// The request's field; nil without the option.
     var word: Bool? { force ? true : nil }
 }

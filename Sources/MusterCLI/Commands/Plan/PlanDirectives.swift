@@ -75,7 +75,7 @@ extension PlanCommand {
             abstract: "Cancel one partition's move, or all moves.",
             discussion: """
                 The broker stops the copies and removes their new replicas, except complete ones that already vote. An adapter \
-                from an earlier release cannot stop a copy, so it runs to completion and 'muster plan show' reports that.
+                that cannot stop a copy lets it run to completion, and 'muster plan show' reports that.
 
                 Muster then leaves the partition alone until a member joins or is lost, or until 'muster plan resume'. Later commands for \
                 its nodes, such as 'muster drain', still move it.

@@ -110,7 +110,7 @@ import Testing
         #expect(known() == [AgentlessBroker(harness.nodes[3].id, node: "d", name: "rabbit@d")])
     }
 
-    /// A voter remembers the names over a restart, and earlier releases can still read what it has written.
+    /// A voter remembers the names over a restart.
     @Test func aVoterRemembersTheNames() throws {
         var state = ReplicatedState(local: .fixture(0), bootEpoch: 1, topics: [])
         var attributes = NodeAttributes(domain: ["r1"])

@@ -29,8 +29,7 @@ import Testing
         #expect(old.directives[0].remaining(at: Instant(nanoseconds: 0)) == 0 && old.observations[1].probation == 0)
     }
 
-    /// Agents of 0.1.0 read the directives one after the other and stop at what they cannot read.
-    @Test func earlierReleasesReadTheDirectives() throws {
+    @Test func theDirectivesComeFirstAndMayStandAlone() throws {
         let directives = DirectivePages.persisted([maintenance], at: Instant(nanoseconds: 0))
         let bytes = RunningTimes(directives: [maintenance], observations: observations).bytes(
             at: Instant(nanoseconds: 0))

@@ -14,8 +14,7 @@ import Testing
         #expect(entry.value.count <= StateEntry.largestValue)
     }
 
-    /// Release 0.1.0 (protocol 1) reads everything after the capacity as labels, so the version is encoded as one.
-    @Test func theProtocolVersionIsALabelToTheFirstRelease() throws {
+    @Test func theProtocolVersionIsALabel() throws {
         var attributes = NodeAttributes(domain: ["r1"], tags: [.init(key: "disk", value: "ssd")])
         #expect(attributes.protocolVersion == nil)
         let first = attributes.encoded()
@@ -34,7 +33,7 @@ import Testing
 
     /// The name of its broker is a label, too. It fits even after the longest domain, and comes before the other
     /// labels.
-    @Test func theBrokersNameIsALabelToTheFirstRelease() throws {
+    @Test func theBrokersNameIsALabel() throws {
         let longest = String(repeating: "x", count: 300)
         var attributes = NodeAttributes(domain: Array(repeating: longest, count: 9))
         attributes.protocolVersion = 2
@@ -101,7 +100,7 @@ import Testing
         #expect(report.readable(inVersion: ProtocolVersion.oldest, of: .fixture(1)).position == report.position)
     }
 
-    /// A step's goal is encoded at its end. Without the goal, the encoding is the one that 0.1.0 reads.
+    /// A step's goal is encoded at its end.
     @Test func stepsSayWhereTheyLead() throws {
         var step = ReplicaStep(
             partition: PartitionID(topic: "orders", index: 3), epoch: 7, generation: 9,
