@@ -29,8 +29,7 @@ KUBERNETES_PACKAGES = iproute2 python3-yaml $(if $(shell command -v containerd),
 # What `make release-check` needs besides these.
 RELEASE_PACKAGES := chromium curl debootstrap libnss3-tools lintian systemd
 SUDO := $(shell [ "$$(id -u)" = 0 ] || echo sudo)
-DOCUMENTED := SWIM PacketSecurity Placement PlacementFiles Cluster Simulator Muster MusterAPI MusterClient \
-	SidecarConfiguration DirectoryBroker Sidecar
+DOCUMENTED := SWIM PacketSecurity Placement PlacementFiles Cluster Simulator Muster MusterAPI MusterClient Sidecar
 FORMATTED := Package.swift Sources Tests
 # How long `make search` and `make soak` run, without their builds.
 MINUTES ?= 60

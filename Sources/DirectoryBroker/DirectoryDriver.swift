@@ -1,5 +1,5 @@
-public import Logging
-public import Muster
+package import Logging
+package import Muster
 
 /// The broker that comes with Muster. Every replica is a directory of segment files, which are really copied and
 /// verified by checksums.
@@ -18,22 +18,22 @@ public import Muster
 /// the server's present version. NFS has both unless it is mounted with `nolock`, `local_lock=flock`, `local_lock=all`
 /// or `nocto`. Mount it with `hard`, so that no write is given up. Changes by other members are visible after up to a
 /// minute, or after a second with `actimeo=1`.
-public struct DirectoryDriver: BrokerDriver {
+package struct DirectoryDriver: BrokerDriver {
     /// The driver's parameters.
-    public struct Configuration: Hashable, Sendable {
+    package struct Configuration: Hashable, Sendable {
         /// The directory that all members share.
-        public var root: String
+        package var root: String
         /// The size of a segment file in bytes; the last one of a replica may be smaller.
-        public var segmentBytes: UInt64
+        package var segmentBytes: UInt64
         /// The size of a new partition in bytes.
-        public var partitionBytes: UInt64
+        package var partitionBytes: UInt64
         /// How many bytes this member copies per second, in all its copies together.
-        public var copyRate: UInt64
+        package var copyRate: UInt64
         /// Whether a partition needs a majority of its replicas, as with Raft. Otherwise one is enough, as with Kafka.
         package var needsMajority = true
 
         /// Creates a configuration.
-        public init(
+        package init(
             root: String, segmentBytes: UInt64 = 1 << 20, partitionBytes: UInt64 = 256 << 10,
             copyRate: UInt64 = 64 << 20
         ) {
@@ -48,13 +48,13 @@ public struct DirectoryDriver: BrokerDriver {
     private let logger: Logger
 
     /// Creates a driver.
-    public init(configuration: Configuration, logger: Logger) {
+    package init(configuration: Configuration, logger: Logger) {
         self.configuration = configuration
         self.logger = logger
     }
 
     /// Serves one node until the task is cancelled. Throws if another process serves the same member's directory.
-    public func run(_ context: BrokerContext) async throws {
+    package func run(_ context: BrokerContext) async throws {
         let store = try DirectoryStore(root: configuration.root, member: context.member)
         let broker = DirectoryBroker(
             store: store, configuration: configuration, logger: logger, name: context.name, report: context.report)

@@ -2,21 +2,21 @@ import SystemCalls
 
 /// Checks the replicas in a directory that members share: every segment against its checksum, and every replica against
 /// the others of its group.
-public struct ReplicaVerifier: Sendable {
+package struct ReplicaVerifier: Sendable {
     /// The result.
-    public struct Report: Hashable, Sendable {
+    package struct Report: Hashable, Sendable {
         /// How many replicas were checked.
-        public var replicas = 0
+        package var replicas = 0
         /// How many bytes were read.
-        public var bytes: UInt64 = 0
+        package var bytes: UInt64 = 0
         /// The problems that were found, one sentence each.
-        public var problems: [String] = []
+        package var problems: [String] = []
     }
 
     private let root: String
 
     /// Creates a verifier for a directory that members share.
-    public init(root: String) {
+    package init(root: String) {
         self.root = root
     }
 
@@ -24,7 +24,7 @@ public struct ReplicaVerifier: Sendable {
     ///
     /// - Parameter members: the names of the members; leave out dead ones.
     /// - Complexity: reads every byte.
-    public func verify(members: [String]) -> Report {
+    package func verify(members: [String]) -> Report {
         var report = Report()
         var reference: [String: (member: String, segments: [ReplicaManifest.Segment])] = [:]
         for member in members {

@@ -1,11 +1,8 @@
-public import Cluster
-public import SWIM
+package import Cluster
+package import SWIM
 
 /// Connects a node with a broker: carries out the coordinator's steps there, and reports the broker's replicas.
-///
-/// Muster has a driver that keeps replicas as directories of segment files (in `Sidecar`). Write your own for other
-/// brokers.
-public protocol BrokerDriver: Sendable {
+package protocol BrokerDriver: Sendable {
     /// Serves one node until the task is cancelled.
     ///
     /// Take steps from `context.steps`. Call `context.report` at the start, and whenever the broker's replicas have
@@ -20,24 +17,24 @@ public protocol BrokerDriver: Sendable {
 
 extension BrokerDriver {
     /// The broker ends with the node.
-    public var endsWithNode: Bool { true }
+    package var endsWithNode: Bool { true }
 }
 
 /// What Muster hands to a ``BrokerDriver``.
-public struct BrokerContext: Sendable {
+package struct BrokerContext: Sendable {
     /// The node that the broker belongs to.
-    public let member: LocalMember
+    package let member: LocalMember
     /// The steps for this broker. A newer step for a partition replaces an older one that the driver has not taken yet.
-    public let steps: ReplicaSteps
+    package let steps: ReplicaSteps
     /// The same steps as a whole: all that are desired now, again after each change.
-    public let desired: DesiredSteps
+    package let desired: DesiredSteps
     /// Reports all replicas that the broker holds. Never blocks.
-    public let report: @Sendable ([ReplicaReport]) -> Void
+    package let report: @Sendable ([ReplicaReport]) -> Void
     /// Reports that the broker is gone. Until the next report its replicas count as out of sync, and the node gets no
     /// new ones. Never blocks.
-    public let reportAbsence: @Sendable () -> Void
+    package let reportAbsence: @Sendable () -> Void
     /// The name of a member, dead ones included; nil if it is not in the member list.
-    public let name: @Sendable (MemberID) -> String?
+    package let name: @Sendable (MemberID) -> String?
     /// Passes on what the broker says about its node, after a report.
     package let announce: @Sendable (BrokerRules) -> Void
     /// Passes looks and answers to the node, for a broker that does not know Muster. Nil if the node is not running.

@@ -30,17 +30,16 @@ extension MusterNode {
     /// - Parameters:
     ///   - path: the file. Relative paths in it start at its directory.
     ///   - environment: variables that override the file, for example `MUSTER_NODE_NAME`. None by default.
-    ///   - driver: connects the node with its broker. Without one the node reports no replicas.
     ///   - logger: where to log.
     /// - Throws: an error that says in one line what is wrong and where, or an error of
-    ///   ``init(configuration:driver:logger:)``.
+    ///   ``init(configuration:logger:)``.
     public convenience init(
-        configurationFile path: String, environment: [String: String] = [:], driver: (any BrokerDriver)? = nil,
+        configurationFile path: String, environment: [String: String] = [:],
         logger: Logger = Logger(label: "muster")
     ) throws {
         let settings = try AgentSettings(
             contentsOf: path, namedBy: .option("configurationFile"), environment: environment)
         for warning in settings.warnings { logger.warning("\(warning)") }
-        try self.init(configuration: NodeConfiguration(settings), driver: driver, logger: logger)
+        try self.init(configuration: NodeConfiguration(settings), logger: logger)
     }
 }

@@ -56,12 +56,15 @@ public final class MusterNode: Service {
     ///
     /// - Parameters:
     ///   - configuration: the node's name, addresses, files and settings.
-    ///   - driver: connects the node with its broker. Without one the node reports no replicas.
     ///   - logger: where to log. Levels above `info` are for problems that need action. Nothing is logged per packet.
     ///     The log handler may be slow: it runs on another thread, and messages are lost if too many wait for it.
-    /// - Throws: ``NodeError``, ``StateDirectoryError`` or `KeyringError`, each of which describes itself in one line.
-    public convenience init(configuration: NodeConfiguration, driver: (any BrokerDriver)? = nil, logger: Logger) throws
-    {
+    /// - Throws: ``NodeError``, ``StateDirectoryError`` or an error about the keyring, each of which describes itself in one line.
+    public convenience init(configuration: NodeConfiguration, logger: Logger) throws {
+        try self.init(configuration: configuration, driver: nil, logger: logger)
+    }
+
+    /// The same with a driver, which connects the node with its broker. Without one the node reports no replicas.
+    package convenience init(configuration: NodeConfiguration, driver: (any BrokerDriver)?, logger: Logger) throws {
         try self.init(configuration: configuration, driver: driver, resolver: SeedResolver(), logger: logger)
     }
 
@@ -398,7 +401,7 @@ public final class MusterNode: Service {
     /// - Seeds that cannot be reached are no error. The node runs alone, and keeps trying.
     ///
     /// - Throws: ``NodeError`` if the socket cannot be bound, if the node ran before, if another process runs with
-    ///   its identity, or if its state belongs to another cluster; and every error that the driver throws.
+    ///   its identity, or if its state belongs to another cluster.
     public func run() async throws {
         let isWanted = try gateway.begin()
         let result: Result<Void, any Error>

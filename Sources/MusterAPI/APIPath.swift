@@ -86,11 +86,11 @@ public enum APIPath {
     public static let leave = "/v1/leave"
     /// The ``BrokerRecord`` of the agent's broker; a ``Problem`` with status 404 if the agent's driver has no broker.
     public static let broker = "/v1/broker"
-    /// A stream of ``DesiredRecord``s for the agent's broker, one JSON object per line.
+    /// A stream of `DesiredRecord`s for the agent's broker, one JSON object per line.
     public static let brokerDesired = "/v1/broker/desired"
-    /// `POST`: an ``ActualReport`` of the agent's broker. The answer is a ``BrokerReceipt``.
+    /// `POST`: an `ActualReport` of the agent's broker. The answer is a `BrokerReceipt`.
     public static let brokerActual = "/v1/broker/actual"
-    /// `POST`: a ``BrokerAck`` of the agent's broker. The answer is a ``BrokerReceipt``.
+    /// `POST`: a `BrokerAck` of the agent's broker. The answer is a `BrokerReceipt`.
     public static let brokerAck = "/v1/broker/ack"
     /// 200 while the protocol's loop runs. Otherwise 503: then only a restart of the agent helps.
     public static let live = "/livez"

@@ -2,14 +2,14 @@
 ///
 /// It is never sent, but authenticated in every packet. So two clusters that share a key by mistake cannot read each
 /// other's packets. Names are compared byte by byte, without Unicode normalisation.
-public struct ClusterID: Hashable, Sendable {
+package struct ClusterID: Hashable, Sendable {
     /// The first eight bytes, big-endian.
     let high: UInt64
     /// The last eight bytes, big-endian.
     let low: UInt64
 
     /// Derives the id of the cluster with this name.
-    public init(name: String) {
+    package init(name: String) {
         Sodium.prepare()
         var name = name
         var digest: InlineArray<2, UInt64> = [0, 0]

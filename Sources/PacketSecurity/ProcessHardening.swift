@@ -9,7 +9,7 @@ import CSodium
 #endif
 
 /// Protects the memory of a process that holds keys.
-public enum ProcessHardening {
+package enum ProcessHardening {
     /// Keeps keys out of core dumps. Sets the size limit of core files to 0. On Linux it also makes the process
     /// undumpable, so that other processes of the same user can neither attach to it nor read its memory.
     ///
@@ -17,7 +17,7 @@ public enum ProcessHardening {
     ///
     /// - Returns: whether the system accepted all of this.
     @discardableResult
-    public static func disableCoreDumps() -> Bool {
+    package static func disableCoreDumps() -> Bool {
         var limit = rlimit(rlim_cur: 0, rlim_max: 0)
         #if canImport(Glibc)
             let limited = setrlimit(__rlimit_resource_t(RLIMIT_CORE.rawValue), &limit) == 0
@@ -29,7 +29,7 @@ public enum ProcessHardening {
 
     /// Whether keys can be kept out of swap. If not, because `RLIMIT_MEMLOCK` is too small, everything still works. On
     /// hosts with swap it deserves a warning.
-    public static func canLockMemory() -> Bool {
+    package static func canLockMemory() -> Bool {
         let probe = SecretBuffer(capacity: SecretKey.byteCount)
         return sodium_mlock(probe.bytes.baseAddress!, probe.bytes.count) == 0
     }

@@ -4,15 +4,15 @@ import InputDiagnostics
 ///
 /// Reads as `file:line:column: what is wrong; expected …; did you mean "…"?`. For a value that did not come from a file,
 /// the place is the name of the environment variable or of the option.
-public struct ConfigurationError: Error, Hashable, Sendable, CustomStringConvertible {
+package struct ConfigurationError: Error, Hashable, Sendable, CustomStringConvertible {
     /// Where the wrong value came from.
-    public var origin: ConfigurationOrigin
+    package var origin: ConfigurationOrigin
     /// What is wrong.
-    public var problem: String
+    package var problem: String
     /// What is expected; nil if `problem` says it.
-    public var expectation: String?
+    package var expectation: String?
     /// The valid word that is most similar to the wrong one, if there is one.
-    public var suggestion: String?
+    package var suggestion: String?
 
     /// Creates an error.
     package init(_ origin: ConfigurationOrigin, _ problem: String, expected: String? = nil, suggestion: String? = nil) {
@@ -23,7 +23,7 @@ public struct ConfigurationError: Error, Hashable, Sendable, CustomStringConvert
     }
 
     /// The whole error in one line.
-    public var description: String {
+    package var description: String {
         var text = "\(origin): \(problem)"
         if let expectation { text += "; expected \(expectation)" }
         if let suggestion { text += "; did you mean \"\(suggestion)\"?" }

@@ -2,17 +2,17 @@
 ///
 /// The table ``all`` defines the keys of the file, the environment variables, and the options of `muster agent` with
 /// their help.
-public struct ConfigurationKey: Hashable, Sendable {
+package struct ConfigurationKey: Hashable, Sendable {
     /// The key's place in the file, for example `membership.probe_interval`.
-    public let path: String
+    package let path: String
     /// What it may hold.
     package let kind: ConfigurationKind
     /// The default, in the format of the file; nil: there is none, or the key is required.
-    public let fallback: String?
+    package let fallback: String?
     /// Whether it must be given.
-    public let isRequired: Bool
+    package let isRequired: Bool
     /// What the setting means, in one sentence.
-    public let summary: String
+    package let summary: String
 
     init(
         _ path: String, _ kind: ConfigurationKind, _ summary: String, fallback: String? = nil, isRequired: Bool = false
@@ -25,22 +25,22 @@ public struct ConfigurationKey: Hashable, Sendable {
     }
 
     /// The environment variable, for example `MUSTER_MEMBERSHIP_PROBE_INTERVAL`.
-    public var environmentName: String {
+    package var environmentName: String {
         "MUSTER_" + path.uppercased().replacing(".", with: "_")
     }
 
     /// The option, for example `--membership-probe-interval`.
-    public var option: String {
+    package var option: String {
         "--" + path.replacing(".", with: "-").replacing("_", with: "-")
     }
 
     /// What the option's value looks like, for help.
-    public var valueHint: String { kind.hint }
+    package var valueHint: String { kind.hint }
 }
 
 extension ConfigurationKey {
     /// Every setting, in the order in which they are documented.
-    public static let all: [ConfigurationKey] =
+    package static let all: [ConfigurationKey] =
         beforeBrokers + BrokerKind.allCases.flatMap(\.profile.keys) + afterBrokers
 
     private static let brokers = BrokerKind.allCases.map(\.rawValue)

@@ -1,5 +1,5 @@
 /// Where a configuration value came from.
-public enum ConfigurationOrigin: Hashable, Sendable, CustomStringConvertible {
+package enum ConfigurationOrigin: Hashable, Sendable, CustomStringConvertible {
     /// A place in a file; line and column count from 1.
     case file(String, line: Int, column: Int)
     /// An environment variable.
@@ -10,7 +10,7 @@ public enum ConfigurationOrigin: Hashable, Sendable, CustomStringConvertible {
     case fallback
 
     /// `file:line:column`, the name of the variable, or the option.
-    public var description: String {
+    package var description: String {
         switch self {
         case .file(let path, let line, let column): "\(path):\(line):\(column)"
         case .environment(let name): "environment variable \(name)"

@@ -1,6 +1,6 @@
-public import Cluster
+package import Cluster
 import Glibc
-public import SWIM
+package import SWIM
 import SystemCalls
 
 /// The state that a node keeps over restarts: its identity, the number of its starts, its promises as a voter, and the
@@ -24,23 +24,23 @@ import SystemCalls
 ///   can be started again.
 ///
 /// `directives` also contains the time at which it was written, because the times in it run on while no process runs.
-public final class StateDirectory: Sendable {
+package final class StateDirectory: Sendable {
     /// The path of the directory.
-    public let path: String
+    package let path: String
     /// The node's identity.
-    public let memberID: MemberID
+    package let memberID: MemberID
     /// The number of this start: larger than that of every earlier one.
-    public let bootEpoch: UInt64
+    package let bootEpoch: UInt64
     /// The node's promises and directives from its last run.
-    public let restored: PersistedState
+    package let restored: PersistedState
     /// When that was saved, if it contains times that run on.
     private let savedAt: SavedMoment?
     /// The addresses of other members in the last run.
-    public let rememberedPeers: [Endpoint]
+    package let rememberedPeers: [Endpoint]
     /// The member list of the last run.
     let savedMembers: SavedMembers
     /// Which files could not be used, as sentences for the log.
-    public let warnings: [String]
+    package let warnings: [String]
     /// The cluster of the last run; nil if that was a release before 0.6.0, if there was none, or if ``isConfirmed``.
     let origin: StateOrigin?
     /// Whether an operator has confirmed that the state belongs to the cluster that the node joins now.
@@ -58,7 +58,7 @@ public final class StateDirectory: Sendable {
     /// Creates the directory if it is missing, with mode 0700; its parent must exist. Then locks it and counts a start.
     ///
     /// Blocks for a few disk writes.
-    public convenience init(path: String) throws(StateDirectoryError) {
+    package convenience init(path: String) throws(StateDirectoryError) {
         try self.init(path: path, unixMilliseconds: BootEpoch.systemMilliseconds())
     }
 

@@ -1,4 +1,4 @@
-public import Cluster
+package import Cluster
 
 /// All steps that concern the local broker, as a whole: a new element after each change.
 ///
@@ -7,11 +7,11 @@ public import Cluster
 /// the node.
 ///
 /// For one consumer.
-public struct DesiredSteps: AsyncSequence, Sendable {
+package struct DesiredSteps: AsyncSequence, Sendable {
     /// All steps, in the order of their partitions, one for each.
-    public typealias Element = [ReplicaStep]
+    package typealias Element = [ReplicaStep]
     /// The sequence never fails.
-    public typealias Failure = Never
+    package typealias Failure = Never
 
     private let stream: AsyncStream<[ReplicaStep]>
     private let continuation: AsyncStream<[ReplicaStep]>.Continuation
@@ -27,7 +27,7 @@ public struct DesiredSteps: AsyncSequence, Sendable {
     package func finish() { continuation.finish() }
 
     /// An iterator. All iterators take from the same sequence.
-    public func makeAsyncIterator() -> AsyncStream<[ReplicaStep]>.AsyncIterator {
+    package func makeAsyncIterator() -> AsyncStream<[ReplicaStep]>.AsyncIterator {
         stream.makeAsyncIterator()
     }
 }

@@ -1,4 +1,4 @@
-public import Cluster
+package import Cluster
 import Synchronization
 
 /// The steps that wait for a broker, in order of arrival: at most one per partition, the newest.
@@ -9,11 +9,11 @@ import Synchronization
 ///
 /// For one consumer. If there are several, each step goes to only one of them. If a task is cancelled, the sequence
 /// ends early, but only for that task.
-public final class ReplicaSteps: AsyncSequence, Sendable {
+package final class ReplicaSteps: AsyncSequence, Sendable {
     /// One step for the local broker.
-    public typealias Element = ReplicaStep
+    package typealias Element = ReplicaStep
     /// The sequence never fails.
-    public typealias Failure = Never
+    package typealias Failure = Never
 
     private let queue = Mutex(StepQueue<CheckedContinuation<ReplicaStep?, Never>>())
 
@@ -51,21 +51,21 @@ public final class ReplicaSteps: AsyncSequence, Sendable {
     }
 
     /// An iterator. All iterators take from the same queue.
-    public func makeAsyncIterator() -> Iterator {
+    package func makeAsyncIterator() -> Iterator {
         Iterator(steps: self)
     }
 
     /// Takes steps from the queue.
-    public struct Iterator: AsyncIteratorProtocol {
+    package struct Iterator: AsyncIteratorProtocol {
         fileprivate let steps: ReplicaSteps
 
         /// The next step; nil once the node has ended or the task was cancelled.
-        public mutating func next() async -> ReplicaStep? {
+        package mutating func next() async -> ReplicaStep? {
             await steps.next()
         }
 
         /// The next step; nil once the node has ended or the task was cancelled.
-        public mutating func next(isolation actor: isolated (any Actor)?) async -> ReplicaStep? {
+        package mutating func next(isolation actor: isolated (any Actor)?) async -> ReplicaStep? {
             await steps.next()
         }
     }

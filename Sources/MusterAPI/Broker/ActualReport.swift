@@ -1,27 +1,27 @@
 /// A broker's report about its replicas: all of them, or those that have changed since its last report. The body of a `POST` to
 /// ``APIPath/brokerActual``.
-public struct ActualReport: Hashable, Codable, Sendable {
+package struct ActualReport: Hashable, Codable, Sendable {
     /// The cluster's name.
-    public var cluster: String
+    package var cluster: String
     /// The agent's identity.
-    public var node: String
+    package var node: String
     /// The agent's incarnation, which identifies one start of the agent.
-    public var incarnation: UInt64
+    package var incarnation: UInt64
     /// The session from the `hello`.
-    public var session: UInt64
+    package var session: UInt64
     /// A number that rises with every report of the session, so that the agent can ignore reports that arrive late.
-    public var sequence: UInt64
+    package var sequence: UInt64
     /// Whether the report contains all replicas that the broker holds. The first report of a session must be full.
-    public var full: Bool
+    package var full: Bool
     /// The replicas; in a report that is not full, those that are new or have changed.
-    public var replicas: [ActualReplica]
+    package var replicas: [ActualReplica]
     /// Partitions of which the broker no longer holds a replica. Only in a report that is not full.
-    public var removed: [String]?
+    package var removed: [String]?
     /// The node's disk space, alarms and failed disks; nil: as in the last report that had them.
-    public var condition: BrokerCondition?
+    package var condition: BrokerCondition?
 
     /// Creates a report.
-    public init(
+    package init(
         envelope: BrokerEnvelope, session: UInt64, sequence: UInt64, full: Bool, replicas: [ActualReplica],
         removed: [String]? = nil
     ) {
@@ -36,14 +36,14 @@ public struct ActualReport: Hashable, Codable, Sendable {
     }
 
     /// The cluster, agent and incarnation that the report is for.
-    public var envelope: BrokerEnvelope { BrokerEnvelope(cluster: cluster, node: node, incarnation: incarnation) }
+    package var envelope: BrokerEnvelope { BrokerEnvelope(cluster: cluster, node: node, incarnation: incarnation) }
 
     private enum CodingKeys: String, CodingKey, CaseIterable {
         case cluster, node, incarnation, session, sequence, full, replicas, removed, condition
     }
 
     /// Decodes a report. Unknown keys are an error.
-    public init(from decoder: any Decoder) throws {
+    package init(from decoder: any Decoder) throws {
         try decoder.refuseUnknownKeys(besides: CodingKeys.self)
         let container = try decoder.container(keyedBy: CodingKeys.self)
         cluster = try container.decode(String.self, forKey: .cluster)

@@ -1,18 +1,18 @@
 /// A broker's answer to a step, with the agent and session that it is for. The body of a `POST` to ``APIPath/brokerAck``.
-public struct BrokerAck: Hashable, Codable, Sendable {
+package struct BrokerAck: Hashable, Codable, Sendable {
     /// The cluster's name.
-    public var cluster: String
+    package var cluster: String
     /// The agent's identity.
-    public var node: String
+    package var node: String
     /// The agent's incarnation, which identifies one start of the agent.
-    public var incarnation: UInt64
+    package var incarnation: UInt64
     /// The session from the `hello`.
-    public var session: UInt64
+    package var session: UInt64
     /// The answer.
-    public var word: BrokerWord
+    package var word: BrokerWord
 
     /// Creates an ack.
-    public init(envelope: BrokerEnvelope, session: UInt64, word: BrokerWord) {
+    package init(envelope: BrokerEnvelope, session: UInt64, word: BrokerWord) {
         cluster = envelope.cluster
         node = envelope.node
         incarnation = envelope.incarnation
@@ -21,7 +21,7 @@ public struct BrokerAck: Hashable, Codable, Sendable {
     }
 
     /// The cluster, agent and incarnation that the ack is for.
-    public var envelope: BrokerEnvelope { BrokerEnvelope(cluster: cluster, node: node, incarnation: incarnation) }
+    package var envelope: BrokerEnvelope { BrokerEnvelope(cluster: cluster, node: node, incarnation: incarnation) }
 
     private enum EnvelopeKeys: String, CodingKey {
         case cluster, node, incarnation, session
@@ -33,7 +33,7 @@ public struct BrokerAck: Hashable, Codable, Sendable {
     }
 
     /// Decodes an ack. Unknown keys are an error.
-    public init(from decoder: any Decoder) throws {
+    package init(from decoder: any Decoder) throws {
         try decoder.refuseUnknownKeys(besides: AllKeys.self)
         let container = try decoder.container(keyedBy: EnvelopeKeys.self)
         cluster = try container.decode(String.self, forKey: .cluster)
@@ -44,7 +44,7 @@ public struct BrokerAck: Hashable, Codable, Sendable {
     }
 
     /// Encodes the answer and the envelope side by side in one object.
-    public func encode(to encoder: any Encoder) throws {
+    package func encode(to encoder: any Encoder) throws {
         var container = encoder.container(keyedBy: EnvelopeKeys.self)
         try container.encode(cluster, forKey: .cluster)
         try container.encode(node, forKey: .node)

@@ -1,16 +1,16 @@
 /// A broker's report about its node. It is valid until a later report replaces it.
-public struct BrokerCondition: Hashable, Codable, Sendable {
+package struct BrokerCondition: Hashable, Codable, Sendable {
     /// The space for the node's replicas, in bytes.
-    public struct Room: Hashable, Codable, Sendable {
+    package struct Room: Hashable, Codable, Sendable {
         /// The size of the disks.
-        public var capacity: UInt64
+        package var capacity: UInt64
         /// The actual free space, so other data counts as used.
-        public var free: UInt64
+        package var free: UInt64
         /// The free space at which the broker's own limit is reached.
-        public var reserve: UInt64
+        package var reserve: UInt64
 
         /// Creates a room.
-        public init(capacity: UInt64, free: UInt64, reserve: UInt64 = 0) {
+        package init(capacity: UInt64, free: UInt64, reserve: UInt64 = 0) {
             self.capacity = capacity
             self.free = free
             self.reserve = reserve
@@ -21,7 +21,7 @@ public struct BrokerCondition: Hashable, Codable, Sendable {
         }
 
         /// Decodes a room. Unknown keys are an error.
-        public init(from decoder: any Decoder) throws {
+        package init(from decoder: any Decoder) throws {
             try decoder.refuseUnknownKeys(besides: CodingKeys.self)
             let container = try decoder.container(keyedBy: CodingKeys.self)
             // Elastic file systems claim the largest size that there is.
@@ -32,14 +32,14 @@ public struct BrokerCondition: Hashable, Codable, Sendable {
     }
 
     /// The node's disk space; nil if the broker does not know it.
-    public var room: Room?
+    package var room: Room?
     /// The node's alarms, as short names.
-    public var alarms: [String]?
+    package var alarms: [String]?
     /// The paths of the node's failed disks.
-    public var failedDisks: [String]?
+    package var failedDisks: [String]?
 
     /// Creates a description.
-    public init(room: Room? = nil, alarms: [String]? = nil, failedDisks: [String]? = nil) {
+    package init(room: Room? = nil, alarms: [String]? = nil, failedDisks: [String]? = nil) {
         self.room = room
         self.alarms = alarms
         self.failedDisks = failedDisks
@@ -50,7 +50,7 @@ public struct BrokerCondition: Hashable, Codable, Sendable {
     }
 
     /// Decodes a description. Unknown keys are an error.
-    public init(from decoder: any Decoder) throws {
+    package init(from decoder: any Decoder) throws {
         try decoder.refuseUnknownKeys(besides: CodingKeys.self)
         let container = try decoder.container(keyedBy: CodingKeys.self)
         room = try container.decodeIfPresent(Room.self, forKey: .room)

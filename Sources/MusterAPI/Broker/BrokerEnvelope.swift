@@ -1,14 +1,14 @@
 /// The fields that every message of the contract has. They keep messages of other agents, and of earlier starts, apart.
-public struct BrokerEnvelope: Hashable, Codable, Sendable {
+package struct BrokerEnvelope: Hashable, Codable, Sendable {
     /// The cluster's name.
-    public var cluster: String
+    package var cluster: String
     /// The agent's identity: 32 hexadecimal digits.
-    public var node: String
+    package var node: String
     /// The agent's incarnation: it is higher at every start.
-    public var incarnation: UInt64
+    package var incarnation: UInt64
 
     /// Creates an envelope.
-    public init(cluster: String, node: String, incarnation: UInt64) {
+    package init(cluster: String, node: String, incarnation: UInt64) {
         self.cluster = cluster
         self.node = node
         self.incarnation = incarnation

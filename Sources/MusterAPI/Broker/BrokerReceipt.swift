@@ -1,18 +1,18 @@
 /// The agent's answer to a report or an ack that it accepted.
-public struct BrokerReceipt: Hashable, Codable, Sendable {
+package struct BrokerReceipt: Hashable, Codable, Sendable {
     /// The cluster's name.
-    public var cluster: String
+    package var cluster: String
     /// The agent's identity.
-    public var node: String
+    package var node: String
     /// The agent's incarnation.
-    public var incarnation: UInt64
+    package var incarnation: UInt64
     /// The session of the report or ack.
-    public var session: UInt64
+    package var session: UInt64
     /// How many replicas of this broker the agent now knows.
-    public var replicas: Int
+    package var replicas: Int
 
     /// Creates a receipt.
-    public init(envelope: BrokerEnvelope, session: UInt64, replicas: Int) {
+    package init(envelope: BrokerEnvelope, session: UInt64, replicas: Int) {
         cluster = envelope.cluster
         node = envelope.node
         incarnation = envelope.incarnation

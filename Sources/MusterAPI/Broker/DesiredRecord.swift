@@ -3,9 +3,9 @@
 /// The first line is a `hello`. Then the stream sends one of two things: the changes since a revision that the broker has asked for, or one
 /// `desired` line for every partition with a desired step, and a `marker`. After that it sends changes as they happen. Revisions rise from
 /// line to line, so a broker can resume the stream after any line. Fields that a line leaves out are nil.
-public struct DesiredRecord: Hashable, Codable, Sendable {
+package struct DesiredRecord: Hashable, Codable, Sendable {
     /// The kinds of lines.
-    public enum Kind: String, Hashable, Codable, Sendable, CaseIterable {
+    package enum Kind: String, Hashable, Codable, Sendable, CaseIterable {
         /// The stream begins. The line names the agent and the session.
         case hello
         /// A step is desired for a partition. It replaces an earlier desired step for the same partition.
@@ -25,50 +25,50 @@ public struct DesiredRecord: Hashable, Codable, Sendable {
     }
 
     /// The configuration that a group must have before a step.
-    public struct Expectation: Hashable, Codable, Sendable {
+    package struct Expectation: Hashable, Codable, Sendable {
         /// The group's index; 0 if the group must not exist.
-        public var configIndex: UInt64
+        package var configIndex: UInt64
         /// The group's voters, in any order; empty if the group must not exist.
-        public var voters: [String]
+        package var voters: [String]
 
         /// Creates an expectation.
-        public init(configIndex: UInt64, voters: [String]) {
+        package init(configIndex: UInt64, voters: [String]) {
             self.configIndex = configIndex
             self.voters = voters
         }
     }
 
     /// A change of a group, and the group's configuration after the change.
-    public struct Step: Hashable, Sendable {
+    package struct Step: Hashable, Sendable {
         /// The coordinator's epoch. Groups reject steps of a lower epoch than they have seen.
-        public var epoch: UInt64
+        package var epoch: UInt64
         /// The number of the coordinator's desired state within its epoch.
-        public var generation: UInt64
+        package var generation: UInt64
         /// `topic/index`.
-        public var partition: String
+        package var partition: String
         /// The operation.
-        public var operation: BrokerOperation
+        package var operation: BrokerOperation
         /// The member that the operation is about; nil for `create`.
-        public var target: String?
+        package var target: String?
         /// The member that loses its vote in the same change; only for `promote`.
-        public var demoted: String?
+        package var demoted: String?
         /// The member that commits the change.
-        public var committer: String
+        package var committer: String
         /// The voters after the change.
-        public var voters: [String]
+        package var voters: [String]
         /// The members that are learners because of the change. The group's other learners stay.
-        public var learners: [String]
+        package var learners: [String]
         /// The leader after the change.
-        public var leader: String
+        package var leader: String
         /// The group's required configuration before the change.
-        public var expect: Expectation
+        package var expect: Expectation
         /// The most bytes per second that a new replica may copy; nil for no limit.
-        public var bytesPerSec: UInt64?
+        package var bytesPerSec: UInt64?
         /// The names of all members that the step mentions, by identity.
-        public var names: [String: String]
+        package var names: [String: String]
 
         /// Creates a step.
-        public init(
+        package init(
             epoch: UInt64, generation: UInt64, partition: String, operation: BrokerOperation, target: String?,
             demoted: String? = nil, committer: String, voters: [String], learners: [String], leader: String,
             expect: Expectation, bytesPerSec: UInt64? = nil, names: [String: String]
@@ -90,56 +90,56 @@ public struct DesiredRecord: Hashable, Codable, Sendable {
     }
 
     /// The kind of the line.
-    public var type: Kind
+    package var type: Kind
     /// The cluster's name.
-    public var cluster: String
+    package var cluster: String
     /// The agent's identity.
-    public var node: String
+    package var node: String
     /// The agent's incarnation: it is higher at every start.
-    public var incarnation: UInt64
+    package var incarnation: UInt64
     /// The version of the contract; only in a `hello`.
-    public var version: Int?
+    package var version: Int?
     /// The agent's name; only in a `hello`.
-    public var name: String?
+    package var name: String?
     /// The session. The broker sends it with every report and ack. Only in a `hello`.
-    public var session: UInt64?
+    package var session: UInt64?
     /// The longest time between two reports of the broker, in seconds; only in a `hello`.
-    public var reportSeconds: UInt64?
+    package var reportSeconds: UInt64?
     /// The longest time between two lines of the stream, in seconds; only in a `hello`.
-    public var bookmarkSeconds: UInt64?
+    package var bookmarkSeconds: UInt64?
     /// The number of changes since the agent's start, including this one. In `desired`, `withdrawn`, `marker` and `bookmark`.
-    public var revision: UInt64?
+    package var revision: UInt64?
     /// Why the earlier lines are void; only in a `reset`.
-    public var reason: String?
+    package var reason: String?
     /// The coordinator's epoch. Only in `desired`, like all following fields except `partition`.
-    public var epoch: UInt64?
+    package var epoch: UInt64?
     /// The number of the coordinator's desired state within its epoch.
-    public var generation: UInt64?
+    package var generation: UInt64?
     /// `topic/index`; in `desired` and `withdrawn`.
-    public var partition: String?
+    package var partition: String?
     /// The operation.
-    public var op: BrokerOperation?
+    package var op: BrokerOperation?
     /// The member that the operation is about.
-    public var target: String?
+    package var target: String?
     /// The member that loses its vote in the same change.
-    public var demoted: String?
+    package var demoted: String?
     /// The member that commits the change.
-    public var committer: String?
+    package var committer: String?
     /// The voters after the change.
-    public var voters: [String]?
+    package var voters: [String]?
     /// The members that are learners because of the change.
-    public var learners: [String]?
+    package var learners: [String]?
     /// The leader after the change.
-    public var leader: String?
+    package var leader: String?
     /// The group's required configuration before the change.
-    public var expect: Expectation?
+    package var expect: Expectation?
     /// The most bytes per second that a new replica may copy.
-    public var bytesPerSec: UInt64?
+    package var bytesPerSec: UInt64?
     /// The names of all members that the line mentions, by identity.
-    public var names: [String: String]?
+    package var names: [String: String]?
 
     /// Creates a line without further fields.
-    public init(_ type: Kind, from envelope: BrokerEnvelope, revision: UInt64? = nil) {
+    package init(_ type: Kind, from envelope: BrokerEnvelope, revision: UInt64? = nil) {
         self.type = type
         cluster = envelope.cluster
         node = envelope.node
@@ -148,7 +148,7 @@ public struct DesiredRecord: Hashable, Codable, Sendable {
     }
 
     /// Creates a line with a step.
-    public init(_ step: Step, from envelope: BrokerEnvelope, revision: UInt64) {
+    package init(_ step: Step, from envelope: BrokerEnvelope, revision: UInt64) {
         self.init(.desired, from: envelope, revision: revision)
         epoch = step.epoch
         generation = step.generation
@@ -166,7 +166,7 @@ public struct DesiredRecord: Hashable, Codable, Sendable {
     }
 
     /// The step of a `desired` line; nil if the line is of another kind, or lacks a field.
-    public var step: Step? {
+    package var step: Step? {
         guard type == .desired, let epoch, let generation, let partition, let op, let committer, let voters,
             let learners, let leader, let expect, let names
         else { return nil }

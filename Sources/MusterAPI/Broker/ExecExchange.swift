@@ -1,20 +1,20 @@
 /// What the `exec` driver writes to the standard input of its command, as one JSON object.
-public struct ExecRequest: Hashable, Codable, Sendable {
+package struct ExecRequest: Hashable, Codable, Sendable {
     /// The cluster's name.
-    public var cluster: String
+    package var cluster: String
     /// The agent's identity.
-    public var node: String
+    package var node: String
     /// The agent's incarnation: it is higher at every start.
-    public var incarnation: UInt64
+    package var incarnation: UInt64
     /// The version of the contract.
-    public var version: Int
+    package var version: Int
     /// The agent's name.
-    public var name: String
+    package var name: String
     /// All steps that are desired now, as `desired` lines.
-    public var desired: [DesiredRecord]
+    package var desired: [DesiredRecord]
 
     /// Creates a request.
-    public init(envelope: BrokerEnvelope, name: String, desired: [DesiredRecord]) {
+    package init(envelope: BrokerEnvelope, name: String, desired: [DesiredRecord]) {
         cluster = envelope.cluster
         node = envelope.node
         incarnation = envelope.incarnation
@@ -25,22 +25,22 @@ public struct ExecRequest: Hashable, Codable, Sendable {
 }
 
 /// What the command prints, as one JSON object: all replicas that the broker holds, and its answers.
-public struct ExecReply: Hashable, Codable, Sendable {
+package struct ExecReply: Hashable, Codable, Sendable {
     /// The cluster's name, as in the request.
-    public var cluster: String
+    package var cluster: String
     /// The agent's identity, as in the request.
-    public var node: String
+    package var node: String
     /// The agent's incarnation, as in the request.
-    public var incarnation: UInt64
+    package var incarnation: UInt64
     /// All replicas that the broker holds.
-    public var replicas: [ActualReplica]
+    package var replicas: [ActualReplica]
     /// Answers to steps, if there are any.
-    public var acks: [BrokerWord]?
+    package var acks: [BrokerWord]?
     /// The node's disk space, alarms and failed disks; nil: as in the last reply that had them.
-    public var condition: BrokerCondition?
+    package var condition: BrokerCondition?
 
     /// Creates a reply.
-    public init(envelope: BrokerEnvelope, replicas: [ActualReplica], acks: [BrokerWord]? = nil) {
+    package init(envelope: BrokerEnvelope, replicas: [ActualReplica], acks: [BrokerWord]? = nil) {
         cluster = envelope.cluster
         node = envelope.node
         incarnation = envelope.incarnation
@@ -49,14 +49,14 @@ public struct ExecReply: Hashable, Codable, Sendable {
     }
 
     /// The cluster, agent and incarnation that the reply is for.
-    public var envelope: BrokerEnvelope { BrokerEnvelope(cluster: cluster, node: node, incarnation: incarnation) }
+    package var envelope: BrokerEnvelope { BrokerEnvelope(cluster: cluster, node: node, incarnation: incarnation) }
 
     private enum CodingKeys: String, CodingKey, CaseIterable {
         case cluster, node, incarnation, replicas, acks, condition
     }
 
     /// Decodes a reply. Unknown keys are an error.
-    public init(from decoder: any Decoder) throws {
+    package init(from decoder: any Decoder) throws {
         try decoder.refuseUnknownKeys(besides: CodingKeys.self)
         let container = try decoder.container(keyedBy: CodingKeys.self)
         cluster = try container.decode(String.self, forKey: .cluster)

@@ -1,5 +1,5 @@
 /// Why a datagram was dropped, in the order of the checks. Each is counted, and none is answered.
-public enum DropReason: UInt8, Error, Hashable, CaseIterable, Sendable {
+package enum DropReason: UInt8, Error, Hashable, CaseIterable, Sendable {
     /// Fewer bytes than the smallest packet.
     case short
     /// More bytes than any packet.
@@ -32,7 +32,7 @@ public enum DropReason: UInt8, Error, Hashable, CaseIterable, Sendable {
     case pendingExpired
 
     /// The stable name for metrics, in snake case.
-    public var name: String {
+    package var name: String {
         switch self {
         case .short: "short"
         case .long: "long"

@@ -3,9 +3,9 @@
 /// The first eight bytes of BLAKE2b-256 over the five bytes `keyid`, keyed with the key. The first four of them are
 /// the `KeyID` on the wire, so that a packet capture and `muster keys show` can be compared by eye. Written as
 /// `3f2a91c0-7be4d155`.
-public struct KeyFingerprint: Hashable, Sendable, CustomStringConvertible {
+package struct KeyFingerprint: Hashable, Sendable, CustomStringConvertible {
     /// The eight bytes, big-endian.
-    public let rawValue: UInt64
+    package let rawValue: UInt64
 
     package init(rawValue: UInt64) {
         self.rawValue = rawValue
@@ -14,7 +14,7 @@ public struct KeyFingerprint: Hashable, Sendable, CustomStringConvertible {
     package var keyID: KeyID { KeyID(rawValue: UInt32(truncatingIfNeeded: rawValue >> 32)) }
 
     /// Two groups of eight lower-case hexadecimal digits.
-    public var description: String {
+    package var description: String {
         Hexadecimal.text(rawValue >> 32, digits: 8) + "-" + Hexadecimal.text(rawValue & 0xFFFF_FFFF, digits: 8)
     }
 }

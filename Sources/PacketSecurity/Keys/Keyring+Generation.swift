@@ -15,7 +15,7 @@ extension Keyring {
     /// - Returns: the keyring in the file.
     /// - Throws: ``KeyringError`` with `exists` or `cannotWrite`.
     @discardableResult
-    public static func generate(at path: String, replacing: Bool = false) throws(KeyringError) -> Keyring {
+    package static func generate(at path: String, replacing: Bool = false) throws(KeyringError) -> Keyring {
         let ring = Keyring(primary: .random())
         do {
             try ring.write(to: path, replacing: replacing)

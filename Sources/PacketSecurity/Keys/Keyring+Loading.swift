@@ -3,7 +3,7 @@ import SystemCalls
 
 extension Keyring {
     /// The largest keyring file, in bytes. Four keys take less than 400.
-    public static let maximumFileSize = 4096
+    package static let maximumFileSize = 4096
 
     /// Reads a keyring file.
     ///
@@ -25,7 +25,7 @@ extension Keyring {
     /// The text is read and parsed in memory that is wiped afterwards.
     ///
     /// - Throws: ``KeyringError``. If you reload a keyring, keep the old one in that case.
-    public init(contentsOf path: String) throws(KeyringError) {
+    package init(contentsOf path: String) throws(KeyringError) {
         try self.init(contentsOf: path, listedAs: "keys")
     }
 

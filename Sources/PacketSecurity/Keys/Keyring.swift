@@ -3,12 +3,12 @@
 ///
 /// It is a value. Its copies share the keys in memory, which are wiped when the last copy is gone. Its descriptions
 /// contain no key.
-public struct Keyring: Sendable {
+package struct Keyring: Sendable {
     /// The most keys in a keyring.
-    public static let maximumKeyCount = 4
+    package static let maximumKeyCount = 4
 
     /// What a key is used for.
-    public enum KeyState: String, Hashable, Sendable, CaseIterable {
+    package enum KeyState: String, Hashable, Sendable, CaseIterable {
         /// Seals every packet that is sent, and opens packets. Each keyring has exactly one primary key.
         case primary
         /// Only opens packets.
@@ -16,11 +16,11 @@ public struct Keyring: Sendable {
     }
 
     /// A key without its secret, as `muster keys show` prints it.
-    public struct Entry: Hashable, Sendable {
+    package struct Entry: Hashable, Sendable {
         /// Identifies the key.
-        public let fingerprint: KeyFingerprint
+        package let fingerprint: KeyFingerprint
         /// What the key is used for.
-        public let state: KeyState
+        package let state: KeyState
     }
 
     /// In the order of the file.
@@ -55,12 +55,12 @@ public struct Keyring: Sendable {
     }
 
     /// Makes a keyring with one new key that is in no file. Its cluster ends with the process.
-    public static func ephemeral() -> Keyring {
+    package static func ephemeral() -> Keyring {
         Keyring(primary: .random())
     }
 
     /// The keys without their secrets, in the order of the file.
-    public var entries: [Entry] {
+    package var entries: [Entry] {
         keys.indices.map { Entry(fingerprint: keys[$0].fingerprint, state: $0 == primaryIndex ? .primary : .accept) }
     }
 
@@ -75,10 +75,10 @@ public struct Keyring: Sendable {
 
 extension Keyring: CustomStringConvertible, CustomReflectable {
     /// Fingerprints and states.
-    public var description: String {
+    package var description: String {
         "keyring [" + entries.map { "\($0.fingerprint) \($0.state.rawValue)" }.joined(separator: ", ") + "]"
     }
 
     /// Fingerprints and states.
-    public var customMirror: Mirror { Mirror(self, children: ["entries": entries]) }
+    package var customMirror: Mirror { Mirror(self, children: ["entries": entries]) }
 }

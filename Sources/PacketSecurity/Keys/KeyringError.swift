@@ -2,17 +2,17 @@ import SystemCalls
 
 /// Why a keyring file could not be used or made. It says what was expected and where, and never contains a part of the
 /// file.
-public struct KeyringError: Error, Hashable, Sendable {
+package struct KeyringError: Error, Hashable, Sendable {
     /// A place in a file.
-    public struct Position: Hashable, Sendable {
+    package struct Position: Hashable, Sendable {
         /// Counted from 1.
-        public let line: Int
+        package let line: Int
         /// Counted from 0, from the beginning of the file.
-        public let byte: Int
+        package let byte: Int
     }
 
     /// What is wrong.
-    public enum Problem: Error, Hashable, Sendable {
+    package enum Problem: Error, Hashable, Sendable {
         /// The system refused to open it.
         case cannotOpen(errno: Int32)
         /// The system refused to read it.
@@ -54,11 +54,11 @@ public struct KeyringError: Error, Hashable, Sendable {
     }
 
     /// The file.
-    public let path: String
+    package let path: String
     /// The place in the file, if its text is wrong.
-    public let position: Position?
+    package let position: Position?
     /// What is wrong.
-    public let problem: Problem
+    package let problem: Problem
 
     init(path: String, position: Position? = nil, problem: Problem) {
         self.path = path
@@ -69,7 +69,7 @@ public struct KeyringError: Error, Hashable, Sendable {
 
 extension KeyringError: CustomStringConvertible {
     /// One sentence for people: the file, the place, and what is wrong.
-    public var description: String {
+    package var description: String {
         let place = position.map { " line \($0.line) (byte \($0.byte)):" } ?? ""
         return "keyring \(path):\(place) \(problem)"
     }
@@ -77,7 +77,7 @@ extension KeyringError: CustomStringConvertible {
 
 extension KeyringError.Problem: CustomStringConvertible {
     /// What is wrong, in words.
-    public var description: String {
+    package var description: String {
         switch self {
         case .cannotOpen(let code): "cannot be opened: \(SystemError.message(for: code))"
         case .cannotRead(let code): "cannot be read: \(SystemError.message(for: code))"

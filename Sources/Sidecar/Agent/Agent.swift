@@ -2,7 +2,7 @@ import Cluster
 import CoreMetrics
 import Foundation
 import Glibc
-public import Logging
+package import Logging
 import Muster
 import MusterAPI
 import PacketSecurity
@@ -12,7 +12,7 @@ import SystemCalls
 import UnixSignals
 
 /// The sidecar: a node with its driver and its API.
-public struct Agent: Sendable {
+package struct Agent: Sendable {
     /// How long stopping may take, in addition to `leave_duration`, before everything is stopped at once.
     static let endTimeout = Duration.seconds(10)
 
@@ -23,14 +23,14 @@ public struct Agent: Sendable {
     private let configuration: AgentConfiguration
     private let logger: Logger
     /// Reads the configuration again; nil if that is impossible.
-    public var reread: (@Sendable () throws -> AgentConfiguration)?
+    package var reread: (@Sendable () throws -> AgentConfiguration)?
     /// The log that the logger writes to; nil if it is not an agent's log.
-    public var log: AgentLog?
+    package var log: AgentLog?
     /// Whether the system keeps keys out of swap.
     var canLockMemory: @Sendable () -> Bool = { ProcessHardening.canLockMemory() }
 
     /// Creates an agent.
-    public init(configuration: AgentConfiguration, logger: Logger) {
+    package init(configuration: AgentConfiguration, logger: Logger) {
         self.configuration = configuration
         self.logger = logger
     }
@@ -43,7 +43,7 @@ public struct Agent: Sendable {
     ///
     /// - Parameter stop: an additional event that stops the agent when this function returns; nil: none.
     /// - Throws: the error that prevents the node or the API from running; each error describes itself in one line.
-    public func run(stoppingAfter stop: (@Sendable () async -> Void)? = nil) async throws {
+    package func run(stoppingAfter stop: (@Sendable () async -> Void)? = nil) async throws {
         signal(SIGPIPE, SIG_IGN)
         // This comes before anything slow: the first process of a container loses signals that it does not wait for.
         let signals = await UnixSignalsSequence(trapping: [.sigterm, .sigint, .sighup])

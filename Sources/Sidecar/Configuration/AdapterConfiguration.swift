@@ -1,28 +1,28 @@
 import SystemCalls
 
 /// The adapter for a broker that does not know Muster: a small program, as described in the article <doc:Adapters>.
-public struct AdapterConfiguration: Hashable, Sendable {
+package struct AdapterConfiguration: Hashable, Sendable {
     /// The program's path and its arguments.
-    public var command: [String]
+    package var command: [String]
     /// The names of the environment variables that the program gets from the agent's environment. It gets no others.
     /// A name that ends with `_` stands for all that begin so.
-    public var environment: [String]
+    package var environment: [String]
     /// How often the program is asked for the broker's state.
-    public var interval: Duration
+    package var interval: Duration
     /// How long the program may take for that before it is killed.
-    public var lookTimeout: Duration
+    package var lookTimeout: Duration
     /// How long the program may take to start a change before it is killed. A change without a visible effect is tried
     /// again after the same time.
-    public var changeTimeout: Duration
+    package var changeTimeout: Duration
     /// The largest answer in bytes.
-    public var outputLimit: Int
+    package var outputLimit: Int
     /// How long the last reported state is valid.
-    public var expireAfter: Duration
+    package var expireAfter: Duration
     /// More variables for the program. They override those of the agent.
     package var variables: [String: String] = [:]
 
     /// Creates a configuration. The command must contain at least a path.
-    public init(
+    package init(
         command: [String], environment: [String] = ["PATH"], interval: Duration = .seconds(2),
         lookTimeout: Duration = .seconds(10), changeTimeout: Duration = .seconds(30), outputLimit: Int = 16 << 20,
         expireAfter: Duration = .seconds(30)

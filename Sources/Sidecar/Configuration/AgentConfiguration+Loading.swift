@@ -3,7 +3,7 @@ import DirectoryBroker
 import Glibc
 import Muster
 import MusterAPI
-public import SidecarConfiguration
+package import SidecarConfiguration
 
 extension AgentConfiguration {
     /// Reads a configuration file and merges it with the environment and the command line.
@@ -12,7 +12,7 @@ extension AgentConfiguration {
     ///   - path: the file.
     ///   - environment: all environment variables.
     ///   - arguments: options of the form `--node-name n1`; see `ConfigurationKey.option`.
-    public init(
+    package init(
         contentsOf path: String, environment: [String: String] = [:], arguments: [String] = []
     ) throws(ConfigurationError) {
         try self.init(
@@ -28,7 +28,7 @@ extension AgentConfiguration {
     ///   - file: the name for errors; relative paths start at its directory.
     ///   - environment: all environment variables.
     ///   - arguments: options of the form `--node-name n1`; see `ConfigurationKey.option`.
-    public init(
+    package init(
         parsing text: String, file: String, environment: [String: String] = [:], arguments: [String] = []
     ) throws(ConfigurationError) {
         try self.init(

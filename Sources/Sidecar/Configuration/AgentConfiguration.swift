@@ -1,29 +1,29 @@
 import Cluster
-public import Logging
-public import Muster
+package import Logging
+package import Muster
 package import SWIM
 package import SidecarConfiguration
 
 /// The configuration of `muster agent`.
-public struct AgentConfiguration: Sendable {
+package struct AgentConfiguration: Sendable {
     /// The node: its name, its addresses, its key file, the protocol's parameters.
-    public var node: NodeConfiguration
+    package var node: NodeConfiguration
     /// The path of the API's Unix socket.
-    public var socketPath: String
+    package var socketPath: String
     /// The API's TCP listener; nil: none.
     var listener: ListenerConfiguration?
     /// The driver for the broker; nil: this agent has none, or it has an ``adapter``.
-    public var driver: DriverConfiguration?
+    package var driver: DriverConfiguration?
     /// The adapter, for a broker that does not know Muster; nil: none.
-    public var adapter: AdapterConfiguration?
+    package var adapter: AdapterConfiguration?
     /// Whether the node leaves the cluster on SIGTERM, so that other nodes get its replicas at once.
-    public var leavesOnTermination = false
+    package var leavesOnTermination = false
     /// The lowest level that is logged, for example `info`.
-    public var logLevel: String
+    package var logLevel: String
     /// Probable mistakes in the configuration that do not prevent a start.
-    public var warnings: [String]
+    package var warnings: [String]
     /// Whether messages are logged as JSON objects.
-    public var logsJSON = false
+    package var logsJSON = false
     /// The settings that this configuration was made from.
     let settings: AgentSettings
     /// The place of the adapters that come with Muster.
@@ -40,7 +40,7 @@ public struct AgentConfiguration: Sendable {
     /// The defaults that are in force because of the broker: the settings' paths and their values.
     package var brokerDefaults: [(path: String, value: String)] { settings.brokerDefaults }
     /// ``logLevel`` as a logger's level.
-    public var leastSevereLevel: Logger.Level { Logger.Level(rawValue: logLevel) ?? .info }
+    package var leastSevereLevel: Logger.Level { Logger.Level(rawValue: logLevel) ?? .info }
     /// The node's name.
-    public var name: String { node.name }
+    package var name: String { node.name }
 }

@@ -1,18 +1,18 @@
-public import DirectoryBroker
+package import DirectoryBroker
 
 /// The driver for the broker, with its parameters.
-public enum DriverConfiguration: Hashable, Sendable {
+package enum DriverConfiguration: Hashable, Sendable {
     /// The parameters of the watch driver.
-    public struct Watch: Hashable, Sendable {
+    package struct Watch: Hashable, Sendable {
         /// How long a report of the broker is valid.
-        public var expireAfter: Duration
+        package var expireAfter: Duration
         /// The broker gets a line at least this often.
-        public var bookmarkInterval: Duration
+        package var bookmarkInterval: Duration
         /// How often the broker gets its complete desired state again.
-        public var resyncInterval: Duration
+        package var resyncInterval: Duration
 
         /// Creates parameters.
-        public init(
+        package init(
             expireAfter: Duration = .seconds(30), bookmarkInterval: Duration = .seconds(5),
             resyncInterval: Duration = .seconds(300)
         ) {
@@ -23,23 +23,23 @@ public enum DriverConfiguration: Hashable, Sendable {
     }
 
     /// The parameters of the exec driver.
-    public struct Exec: Hashable, Sendable {
+    package struct Exec: Hashable, Sendable {
         /// The program's path and its arguments.
-        public var command: [String]
+        package var command: [String]
         /// The names of the environment variables that the program gets from the agent's environment. It gets no
         /// others.
-        public var environment: [String]
+        package var environment: [String]
         /// How often it is run.
-        public var interval: Duration
+        package var interval: Duration
         /// How long a run may take before the program is killed.
-        public var timeout: Duration
+        package var timeout: Duration
         /// The most bytes that it may print.
-        public var outputLimit: Int
+        package var outputLimit: Int
         /// How long the output of a run is valid.
-        public var expireAfter: Duration
+        package var expireAfter: Duration
 
         /// Creates parameters. The command must contain at least a path.
-        public init(
+        package init(
             command: [String], environment: [String] = ["PATH"], interval: Duration = .seconds(2),
             timeout: Duration = .seconds(10), outputLimit: Int = 1 << 20, expireAfter: Duration = .seconds(30)
         ) {

@@ -1,6 +1,6 @@
 import Dispatch
 import Foundation
-public import Logging
+package import Logging
 import Muster
 import Synchronization
 import SystemCalls
@@ -9,7 +9,7 @@ import SystemCalls
 ///
 /// Logging never waits for the reader of standard error. A separate thread writes the lines. If its queue is full,
 /// lines are lost.
-public final class AgentLog: Sendable {
+package final class AgentLog: Sendable {
     private let leastSevere: Atomic<Int>
     private let form: Form
     private let lines: LossyQueue<String>
@@ -19,7 +19,7 @@ public final class AgentLog: Sendable {
     /// - Parameters:
     ///   - level: the lowest level that is logged.
     ///   - isJSON: whether each line is a JSON object.
-    public init(level: Logger.Level, isJSON: Bool) {
+    package init(level: Logger.Level, isJSON: Bool) {
         leastSevere = Atomic(AgentLog.rank(of: level))
         let form = Form(isJSON: isJSON)
         self.form = form
@@ -31,10 +31,10 @@ public final class AgentLog: Sendable {
 
     /// Waits until all lines are written, for at most a second. Returns whether they are. If not, later output would
     /// not be read either.
-    public func flush() -> Bool { lines.flush(within: .seconds(1)) }
+    package func flush() -> Bool { lines.flush(within: .seconds(1)) }
 
     /// Creates the handler for loggers with a label.
-    public func makeHandler(label: String) -> any LogHandler {
+    package func makeHandler(label: String) -> any LogHandler {
         Handler(owner: self, text: StreamLogHandler(label: label, stream: Lines(queue: lines)))
     }
 
