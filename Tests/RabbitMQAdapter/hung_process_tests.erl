@@ -10,7 +10,7 @@ replica(Name) -> {replica, {resource, <<"/">>, queue, Name}}.
 %% The remedies for the alarms of some hung processes.
 remedies(Node, Hung) ->
     Memory = #{settings => #{restarts => true}, split_off => [], hangs => #{hung => Hung}},
-    maps:remove('all quorum queues have stopped', advice:remedies(Node, Memory, 8)).
+    maps:remove('all quorum queues have stopped', advice:remedies(Node, Memory)).
 
 %% The arguments that a command passes to `rabbitmqctl`.
 arguments(Command) ->
@@ -42,7 +42,7 @@ only_replicas_that_their_queue_needs_are_suspects_test_() ->
     recorded:for_versions(fun(Recorded) ->
         IsSuspect = fun(Leader, Lags, Running) ->
             Facts = #{leader => Leader, members => maps:from_list(lists:zip(recorded:nodes(), Lags))},
-            Seen = #{now => {Recorded({record, orders}), Running, {8, false}}, facts => Facts},
+            Seen = #{now => {Recorded({record, orders}), Running, false}, facts => Facts},
             is_map_key(?ORDERS, hung_process:suspects(?N1, [Seen], []))
         end,
         ?assert(IsSuspect(?N1, [0, 0, 0], recorded:nodes())),
@@ -55,7 +55,7 @@ only_replicas_that_their_queue_needs_are_suspects_test_() ->
 learner_does_not_make_a_follower_needed_test_() ->
     recorded:for_versions(fun(Recorded) ->
         Facts = #{leader => n2@localhost, members => #{?N1 => 1, n2@localhost => 0, n3@localhost => 0, n4@localhost => 9}},
-        Seen = #{now => {Recorded({record, orders}), recorded:nodes(), {8, false}}, facts => Facts, learners => [n4@localhost]},
+        Seen = #{now => {Recorded({record, orders}), recorded:nodes(), false}, facts => Facts, learners => [n4@localhost]},
         ?assertNot(is_map_key(?ORDERS, hung_process:suspects(?N1, [Seen], [])))
     end).
 
@@ -112,7 +112,7 @@ the_procedure_replaces_only_hung_replicas_and_fails_without_a_leader_test() ->
 
 a_stopped_raft_system_starts_without_a_restart_if_possible_test() ->
     Restarts = fun(Settings) ->
-        [Command] = maps:values(advice:remedies(?N1, #{settings => Settings, split_off => [], hangs => #{hung => #{}}}, 8)),
+        [Command] = maps:values(advice:remedies(?N1, #{settings => Settings, split_off => [], hangs => #{hung => #{}}})),
         lists:member(<<"stop_app">>, binary:split(Command, <<" ">>, [global]))
     end,
     ?assertEqual([false, true], [Restarts(#{starts_raft => Starts}) || Starts <- [true, false]]).

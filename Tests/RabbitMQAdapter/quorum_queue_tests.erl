@@ -12,7 +12,7 @@ poll(Recorded, Label, Keys) -> poll(Recorded, Label, Keys, #{}).
 poll(Recorded, Label, Keys, Before) ->
     #{name := Name, pid := Server} = Q = Recorded({record, orders}),
     Survey = recorded:survey(Keys),
-    #{groups := #{Name := Known}} = inventory:take(Survey, [Q], 8, maps:get(stopped, Keys, #{}), #{groups => #{Name => Before}}),
+    #{groups := #{Name := Known}} = inventory:take(Survey, [Q], maps:get(stopped, Keys, #{}), #{groups => #{Name => Before}}),
     Status = case Label of none -> none; _ -> Recorded(Label) end,
     quorum_queue:assess(Survey, Known, #{server => Server}, Status, recorded:nodes()).
 
@@ -132,12 +132,6 @@ position_rises_with_entries_and_snapshot_chunks_test_() ->
         ?assert(maps:get(position, Keys((1 bsl 40) - 1, 1 bsl 40)) < 1 bsl 53),
         ?assertEqual([0, Bytes], [maps:get(stored, Keys(Index, 0)) || Index <- [First - 1, Last]]),
         ?assertEqual(#{}, Keys(First, none))
-    end).
-
-older_agents_get_no_earlier_answer_of_a_late_node_test_() ->
-    recorded:for_versions(fun(Recorded) ->
-        Shown = fun(Late) -> lags(#{latest => hd(poll_answer:shown(#{<<"contract">> => 7}, Late, [poll(Recorded, whole, #{})]))}) end,
-        ?assertEqual([{?N1, [0, 0, null]}, {null, [null, null, null]}], [Shown([?N3]), Shown([?N1])])
     end).
 
 with_learners(Test) -> recorded:for_versions(["4.2", "4.3"], Test).

@@ -20,5 +20,5 @@ survey(Keys) ->
     #{processes := Processes, time := Time} = Survey = maps:merge(#{
         node => n1@localhost, fresh => true, turn => 1, time => 0, up => ?MODULE:nodes(), live => ?MODULE:nodes(), late => [],
         processes => [{N, Names} || N <- ?MODULE:nodes()], silent => #{}, hung => #{}, written => #{}, previous => #{},
-        knows_drained => true, sizes => {3, 0}, queue_count => 1, contract => 8, restarts => true}, Keys),
+        knows_drained => true, sizes => {3, 0}, queue_count => 1, restarts => true}, Keys),
     Survey#{answers => [{N, Its, Time} || {N, Its} <- Processes]}.

@@ -54,7 +54,7 @@ def replace_followers(adapter: subprocess.Popen[str], ask: Callable[[str], dict[
 
     def have(nodes: list[str], fresh: bool = True) -> bool:
         assert adapter.stdout
-        print(json.dumps({"do": "look", "contract": 7, "fresh": fresh}), file=adapter.stdin, flush=True)
+        print(json.dumps({"do": "look", "contract": 9, "fresh": fresh}), file=adapter.stdin, flush=True)
         members = {group["key"][1]: group["members"] for group in json.loads(adapter.stdout.readline())["groups"]}
         return all(members[name] == dict.fromkeys(nodes, 0) for name in queues)
 

@@ -119,7 +119,7 @@ class FollowersCheck(Check):
 
     def finds_hung_processes(self) -> None:
         self.wait_until_in_sync()
-        groups = self.adapter({"do": "look", "contract": 7})["watched"]
+        groups = self.adapter({"do": "look", "contract": 9})["watched"]
         leader = next(group["leader"] for group in groups if group["key"] == [COORDINATOR])
         follower = "n2" if leader == "n3@localhost" else "n3"
         with self.hung(follower, ["whereis(rabbit_stream_coordinator)"]):
@@ -162,7 +162,7 @@ class FollowersCheck(Check):
 
     def follow(self, when: str, kind: str, values: dict[str, str]) -> None:
         """Runs the command of a procedure."""
-        answer: dict[str, Any] = self.adapter({"do": "look", "contract": 7})
+        answer: dict[str, Any] = self.adapter({"do": "look", "contract": 9})
         command = next(each["command"] for each in answer["recovery"] if (each["when"], each.get("kind")) == (when, kind))
         for placeholders, value in values.items():
             command = command.replace(placeholders, value)
@@ -211,7 +211,7 @@ class FollowersCheck(Check):
 
     def finds_stopped_raft_system(self) -> None:
         self.evaluate("n1", "ok = supervisor:terminate_child(ra_systems_sup, quorum_queues)")
-        answer: dict[str, Any] = self.adapter({"do": "look", "contract": 7, "fresh": True})
+        answer: dict[str, Any] = self.adapter({"do": "look", "contract": 9, "fresh": True})
         if not any(alarm in answer["remedies"] for alarm in answer["alarms"]):
             raise Failure(f"a node without a Raft system has the alarms {answer['alarms']}")
         print("a node whose Raft system has stopped has an alarm with a remedy", flush=True)
@@ -223,7 +223,7 @@ class FollowersCheck(Check):
         wait_until("the stream coordinator to have a leader", lambda: self.poll()[COORDINATOR]["n1"] == 0, 60)
         self.follow("member-lost", "stream", {"{1} {2} {nodes}": f"/ {name} n3@localhost"})
         wait_until("the stream to lose its member", lambda: self.poll()[name] == {"n1": 0, "n2": 0}, 60)
-        answer: dict[str, Any] = self.adapter({"do": "look", "contract": 7})
+        answer: dict[str, Any] = self.adapter({"do": "look", "contract": 9})
         if [group.get("wants") for group in answer["watched"] if group["key"][-1] == name] != [3]:
             raise Failure("a stream that has lost a member does not want another one")
         print("the advised command removes a stream's member on a stopped node, and the stream wants another one", flush=True)
@@ -262,7 +262,7 @@ class FollowersCheck(Check):
         channel.connection.close()
 
     def poll(self, fresh: bool = False) -> dict[str, Lags]:
-        answer: dict[str, Any] = self.adapter({"do": "look", "contract": 7, "fresh": fresh})
+        answer: dict[str, Any] = self.adapter({"do": "look", "contract": 9, "fresh": fresh})
         return {
             group["key"][-1]: {node.partition("@")[0]: lag for node, lag in group["members"].items()}
             for group in answer["groups"] + answer["watched"]}

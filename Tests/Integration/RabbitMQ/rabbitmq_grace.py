@@ -70,8 +70,8 @@ class LateAdapter:
         print(json.dumps(request), file=self.process.stdin, flush=True)
         return json.loads(self.process.stdout.readline())
 
-    def look(self, fresh: bool = False, contract: int = 6) -> Json:
-        return self.ask({"do": "look", "contract": contract, "fresh": fresh})
+    def look(self, fresh: bool = False) -> Json:
+        return self.ask({"do": "look", "contract": 9, "fresh": fresh})
 
     def expires(self, what: str, pattern: str, limit: int, is_known: Callable[[Json], bool]) -> None:
         """Checks that a fact outlasts one late answer, and is unknown after `limit` seconds."""
@@ -90,22 +90,17 @@ class LateAdapter:
         """A fresh poll in which all nodes answer, and all members are in sync."""
         self.withhold(NOTHING)
         looks: list[Json] = []
-        wait_until("all nodes to answer", lambda: looks.append(look := self.look(True, 8)) or "late" not in look and all(
+        wait_until("all nodes to answer", lambda: looks.append(look := self.look(True)) or "late" not in look and all(
             set(members.values()) == {0} for _, members in states(look).values()), 60)
         return looks[-1]
 
     def lists_late(self, what: str, pattern: str, node: str) -> None:
-        """Checks that earlier answers stay for as long as their node is listed as late, and that an older agent gets none."""
+        """Checks that earlier answers stay for as long as their node is listed as late."""
         before = states(self.recover())
         for fresh, skip in [(False, 61), (True, 3600)]:
             self.withhold(pattern, skip)
-            look = self.look(fresh, 8)
+            look = self.look(fresh)
             expect(f"the late nodes and the groups without {what}", (look.get("late"), states(look)), ([node], before))
-        look = self.look(fresh=True, contract=7)
-        # Quorum queues are asked before the others.
-        found = states(look if pattern.endswith(("registered", "erl_eval", "get_status")) else look | {"groups": []})
-        expect(f"the poll of contract 7 without {what}", ("late" in look, {
-            key: state for key, state in found.items() if state[0] == node or state[1].get(node) is not None}), (False, {}))
 
 
 @contextmanager
@@ -133,7 +128,7 @@ def check_late_node(broker: RabbitMQ, evaluate: Evaluate) -> None:
     evaluate("n1", f"{add % N2}, {CHATTER}")
     with late_adapter(broker, "n3") as adapter:
         def look() -> Json:
-            return adapter.look(contract=8)
+            return adapter.look()
 
         adapter.withhold(silence)
         first = look()
@@ -186,7 +181,7 @@ def excuses_busy_member_once(adapter: LateAdapter) -> None:
     adapter.recover()
     adapter.withhold(f"local_query,..rabbit_stream_coordinator,{N1}")
     expect("the lag of a member that does not respond, in two polls", [
-        states(adapter.look(contract=8))["stream coordinator"][1][N1] for _ in range(2)], [0, None])
+        states(adapter.look())["stream coordinator"][1][N1] for _ in range(2)], [0, None])
 
 
 def refuses_late_targets(adapter: LateAdapter) -> None:

@@ -23,7 +23,7 @@ main([Delay, Leader, Patience]) ->
     [put(Key, Value) || {Key, Value} <- [{delay, 0}, {members, Members}]],
     Queue = #{name => {resource, <<"/">>, queue, <<"q">>}, pid => {q, list_to_atom(Leader)}, type_state => #{nodes => [n1, n4]},
         arguments => [], policy => undefined, operator_policy => undefined},
-    First = poll(#{answers => [], quorums => #{}, groups => #{q => #{whole => false, now => {Queue, Members, {8, false}}}}}),
+    First = poll(#{answers => [], quorums => #{}, groups => #{q => #{whole => false, now => {Queue, Members, false}}}}),
     timer:sleep(10),
     [put(Key, Value) || {Key, Value} <- [{delay, list_to_integer(Delay)}, {members, [n1, n4]}]],
     poll(poll(poll(First))).

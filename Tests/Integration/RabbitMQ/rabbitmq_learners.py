@@ -55,7 +55,7 @@ class LearnersCheck(Check):
     def promotes_after_backlog(self) -> None:
         self.add_slowly(REPAIRED)
         expect("the learners that a follower reports", self.group(REPAIRED, at_leader=False).get("learners"), [N4])
-        earlier = self.follower({"do": "look", "contract": 9})["groups"]
+        earlier = self.ask("n2", {"do": "look", "contract": 9})["groups"]
         expect("the new keys in contract 9", [group for group in earlier if group.keys() & {"votes", "learners"}], [])
 
         # n4 gets the entry that added it, which is all that RabbitMQ waits for, and then nothing more.

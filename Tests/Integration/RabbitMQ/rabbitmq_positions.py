@@ -48,8 +48,8 @@ class Positions:
         self.channel = broker.connect("/")
         self.channel.queue_declare(QUEUE, durable=True, arguments={"x-queue-type": "quorum", "x-queue-leader-locator": "client-local"})
 
-    def group(self, contract: int = 8) -> Json:
-        return next(group for group in self.ask({"do": "look", "contract": contract})["groups"] if group["key"][1] == QUEUE)
+    def group(self) -> Json:
+        return next(group for group in self.ask({"do": "look", "contract": 9})["groups"] if group["key"][1] == QUEUE)
 
     def publish(self, count: int, size: int = 100) -> None:
         wanted = self.channel.queue_declare(QUEUE, passive=True).method.message_count + count
@@ -105,7 +105,6 @@ class Positions:
             for key in ("position", "stored"):
                 expect_rise(f"`{key}` during a log copy", [group[key] for group in groups])
             expect("whether a part of the queue is stored", 0 < groups[-1]["stored"] < groups[-1]["bytes"], True)
-            expect("the keys for contract 7", self.group(7).keys() & {"position", "stored"}, set())
             for process in (REPLICA, "whereis(ra_log_wal)"):
                 before = self.step()["position"]
                 with hung("n3", [process]):

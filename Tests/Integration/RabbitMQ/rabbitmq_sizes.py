@@ -15,7 +15,7 @@ def check(broker: RabbitMQ, ask: Callable[[dict[str, object]], dict[str, Any]]) 
         channel.queue_declare(name, durable=True, arguments={"x-queue-type": "quorum", "x-quorum-initial-group-size": 1})
 
     def sizes(**request: object) -> tuple[int, ...]:
-        groups = ask({"do": "look", "contract": 4} | request)["groups"]
+        groups = ask({"do": "look", "contract": 9} | request)["groups"]
         return tuple(group.get("bytes") for group in groups if group["key"][1] in names[:8])
 
     wait_until("the sizes of new queues", lambda: sizes() == (0,) * 8, 60)

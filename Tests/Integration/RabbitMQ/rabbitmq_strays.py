@@ -23,7 +23,7 @@ def deletes_removed_replica(broker: RabbitMQ, evaluate: Evaluate, ask: Callable[
     channel.basic_publish("", key[1], b"text")
 
     def group() -> dict[str, Any]:
-        return next(each for each in ask({"do": "look", "contract": 8, "fresh": True})["groups"] if each["key"] == key)
+        return next(each for each in ask({"do": "look", "contract": 9, "fresh": True})["groups"] if each["key"] == key)
 
     def delete() -> object:
         return ask({"do": "delete-leftovers", "groups": [{"key": key}]})["answers"]

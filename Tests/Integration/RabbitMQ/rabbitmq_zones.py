@@ -20,9 +20,9 @@ end"""
 
 def check(ask: Callable[[dict[str, object]], dict[str, Any]], evaluate: Evaluate, queue: str) -> None:
     """Needs the adapter of n1, among three nodes."""
-    def expect(what: str, wanted: str | None, contract: int = 7) -> None:
-        answer = ask({"do": "look", "contract": contract, "fresh": True})
-        if answer.get("rackInferred", False) != (contract >= 7 and wanted != HOST):
+    def expect(what: str, wanted: str | None) -> None:
+        answer = ask({"do": "look", "contract": 9, "fresh": True})
+        if answer.get("rackInferred", False) != (wanted != HOST):
             raise Failure(f"with {what}, rackInferred is {answer.get('rackInferred')}")
         if (rack := answer.get("rack")) != wanted:
             raise Failure(f"with {what}, the rack is {rack!r} instead of {wanted!r}")
@@ -39,10 +39,8 @@ def check(ask: Callable[[dict[str, object]], dict[str, Any]], evaluate: Evaluate
     expect("a policy and the setting", "a")
     evaluate("n1", SET_POLICY % (queue, "undefined"))
     expect("the setting", "a")
-    expect("contract 6", "a", contract=6)
-    expect("contract 2", None, contract=2)
 
-    nodes = ask({"do": "look", "contract": 3, "overview": True})["overview"]["nodes"]
+    nodes = ask({"do": "look", "contract": 9, "overview": True})["overview"]["nodes"]
     if (racks := [nodes[name].get("rack") for name in sorted(nodes)]) != ["a", "b", None]:
         raise Failure(f"the overview has the racks {racks}")
 

@@ -23,11 +23,9 @@ class Writes:
         self.key = key
         self.ask = ask
         self.counted = self.counter()
-        if keys := {"written", "traffic"} & {*self.group(contract=3), *self.group(contract=3, overview=True)}:
-            raise Failure(f"an agent of contract 3 gets {keys}")
 
     def group(self, **request: object) -> Json:
-        look = self.ask({"do": "look", "contract": 4} | request)
+        look = self.ask({"do": "look", "contract": 9} | request)
         group: Json = next((group for group in look["groups"] if tuple(group["key"]) == self.key), {})
         return group
 

@@ -4,6 +4,8 @@
 -export([describe/1, main/1]).
 -import(remote, [call/4]).
 
+-define(OLDEST_CONTRACT, 9).
+
 %% Takes the arguments of the program.
 -spec main([string()]) -> ok.
 main([]) -> main([""]);
@@ -32,7 +34,8 @@ serve(Node, Output, Turn, Memory) ->
             %% request with a new program. The program that looks, and so has a memory, tells the bad news at once.
             connection:runs(Node, 1) orelse case map_size(Memory) of 0 -> halt(0); _ -> throw("is no longer running") end,
             {Answer, Next} = case call(Node, rabbit_json, decode, [Line]) of
-                #{<<"do">> := <<"look">>, <<"overview">> := true} = Look -> {overview:poll(Node, poll_answer:contract(Look)), Memory};
+                #{<<"contract">> := Contract} when Contract < ?OLDEST_CONTRACT -> {#{failed => too_old(Contract)}, Memory};
+                #{<<"do">> := <<"look">>, <<"overview">> := true} = Look -> {overview:poll(Node, Look), Memory};
                 #{<<"do">> := <<"look">>} = Look ->
                     {_, Found} = Result = poll:look(Node, Look, Turn, Memory),
                     promotion:release(Node, Found),
@@ -42,6 +45,10 @@ serve(Node, Output, Turn, Memory) ->
             port_command(Output, [json_text:encode(Answer), $\n]),
             serve(Node, Output, Turn + 1, Next)
     end.
+
+too_old(Contract) ->
+    json_text:text("the agent has adapter contract ~b, and this adapter needs ~b: upgrade the agent to 0.8.0 or later, and restart it",
+        [Contract, ?OLDEST_CONTRACT]).
 
 %% If a wrapper has closed them, Erlang uses their numbers for its own files.
 has_change_pipes() ->

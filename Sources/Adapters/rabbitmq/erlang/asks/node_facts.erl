@@ -9,7 +9,7 @@
 %% For how many milliseconds a look uses the free space and the settings that an earlier one has read.
 -define(KEPT_FOR, 4000).
 
-%% The keys of contract 3, and the memory for the next poll. `Queues` are those that are no quorum queues.
+%% The keys that describe the node, and the memory for the next poll. `Queues` are those that are no quorum queues.
 -spec poll(progress:survey(), [queue_record:queue()], progress:memory()) -> {map(), progress:memory()}.
 poll(#{node := Node} = Survey, Queues, Memory) ->
     AskedAlarms = send(Node, rabbit_alarm, get_alarms, []),

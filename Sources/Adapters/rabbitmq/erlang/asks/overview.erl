@@ -3,12 +3,12 @@
 
 -export([poll/2]).
 -import(progress, [running/2]).
--import(remote, [answer/2, call/4, deadline/1, late/0, send/4]).
+-import(remote, [answer/2, call/4, deadline/1, send/4]).
 
 -include("../adapter.hrl").
 
 %% A look with the facts of all nodes that run RabbitMQ. They are asked through this node: the adapter may not reach them.
-poll(Node, Contract) ->
+poll(Node, Request) ->
     #{up := Up} = Survey = survey:take(Node),
     Ask = fun(N, Module, Function, Arguments) -> send(Node, erpc, call, [N, Module, Function, Arguments, 2000]) end,
     Asked = [{N, Ask(N, ra_env, data_dir, []), Ask(N, rabbit_disk_monitor, get_disk_free_limit, [])} || N <- running(Survey, rabbit)],
@@ -17,9 +17,9 @@ poll(Node, Contract) ->
     Measured = [{N, answer(Limit, Deadline),
         case answer(Directory, Deadline) of none -> none; Path -> Ask(N, os, cmd, [node_state:df(Path)]) end}
         || {N, Directory, Limit} <- Asked],
-    Poll = #{<<"contract">> => 3, takes_late => Contract >= 8, takes_learners => Contract >= 10},
-    {Settled, Memory} = settled_look(Node, Poll, #{}, -1),
-    Look = case Contract < 4 of true -> Settled; false -> look_with_traffic(Node, Poll, Memory) end,
+    Poll = maps:with([<<"contract">>, <<"overview">>], Request),
+    {_, Memory} = settled_look(Node, Poll, #{}, -1),
+    Look = look_with_traffic(Node, Poll, Memory),
     Alarms = [{N, Resource} || {{resource_limit, Resource, N}, _} <- call(Node, rabbit_alarm, get_alarms, [])]
         ++ [{N, ?SPLIT} || [_ | _] = SplitOff <- [node_facts:split_off(Survey)], N <- SplitOff],
     Last = deadline(2000),
@@ -27,8 +27,8 @@ poll(Node, Contract) ->
         [{drained, not lists:member(N, Up)}, {alarms, lists:usort(proplists:get_all_values(N, Alarms))}]
         ++ [{rack, Zone} || Zone <- node_state:zone(answer(maps:get(N, Tags), Last), maps:get(settings, Memory), Memory)]
         ++ [{room, Space#{reserve => queue_record:number(Limit)}}
-            || Request =/= none, Output <- [answer(Request, Last)], Output =/= none, Space <- node_state:space(Output)])}
-        || {N, Limit, Request} <- Measured],
+            || Df =/= none, Output <- [answer(Df, Last)], Output =/= none, Space <- node_state:space(Output)])}
+        || {N, Limit, Df} <- Measured],
     Look#{overview => #{broker => maps:get(broker, adapter:describe(Node)), nodes => maps:from_list(Nodes)}}.
 
 %% Thousands of leaders do not all answer one poll in time. So it is repeated until no more groups turn out to be fully replicated.
@@ -49,5 +49,4 @@ look_with_traffic(Node, Poll, #{groups := Before} = Memory) ->
         {#{Name := #{meter := #{total := First, time := Start}}}, #{meter := #{total := Last, time := End}}} when End > Start ->
             Facts#{traffic => (Last - First) * 1000 div (End - Start)};
         _ -> Facts
-    end || {Name, #{facts := Known} = Seen} <- maps:to_list(Groups),
-        Facts <- [case poll_answer:takes_late(Poll) of true -> Known; false -> poll_answer:without_late(Known, late()) end]]}.
+    end || {Name, #{facts := Facts} = Seen} <- maps:to_list(Groups)]}.

@@ -2,7 +2,7 @@
 -module(poll).
 
 -export([look/4]).
--import(remote, [call/4, deadline/1, late/0]).
+-import(remote, [call/4, deadline/1]).
 
 %% A first poll has nothing to compare with, so it is a fresh one.
 look(Node, Look, Turn, Earlier) ->
@@ -10,33 +10,27 @@ look(Node, Look, Turn, Earlier) ->
     IsFresh = maps:get(<<"fresh">>, Look, false) orelse Earlier =:= #{},
     #{up := Up, answers := Answers} = Nodes = survey:take(Node, IsFresh, Turn, maps:get(answers, Earlier, [])),
     {_, Queues} = Records = catalog:all_queues(Node, maps:get(records, Earlier, {none, []})),
-    #{groups := Known, others := Others} = Stock =
-        take_stock(Nodes, Queues, poll_answer:contract(Look), Earlier#{records => Records, answers => Answers}),
+    #{groups := Known, others := Others} = Stock = take_stock(Nodes, Queues, Earlier#{records => Records, answers => Answers}),
     Survey = survey:with_progress(Nodes#{records => Records, until => poll_answer:wait_limit(Nodes, Look, Earlier)}, Stock),
     Found = leaders:poll(Survey#{takes_learners => poll_answer:takes_learners(Look)}, Known),
     IsOutdated = map_size(Found) < map_size(Known)
         orelse lists:any(fun({Name, #{now := Now}}) -> maps:get(now, maps:get(Name, Known)) =/= Now end, maps:to_list(Found)),
     Kept = maps:without([stock || IsOutdated], Stock),
     #{groups := Groups} = Memory = poll_answer:renew_figures(Survey, Found, maps:merge(Kept, maps:with([written, silent], Survey))),
-    Answer = #{node => Node, drained => not lists:member(Node, Up), groups => case poll_answer:contract(Look) >= 8 of
-        true -> positions:poll(Survey, maps:values(Groups));
-        false -> poll_answer:shown(Look, late(), maps:values(Groups))
+    IsOverview = maps:get(<<"overview">>, Look, false) =:= true,        % it lists the groups itself
+    Answer = #{node => Node, drained => not lists:member(Node, Up), groups => case IsOverview of
+        true -> [];
+        false -> positions:poll(Survey, maps:values(Groups))
     end},
-    case poll_answer:contract(Look) of
-        Contract when Contract < 2 -> {Answer, Memory};
-        2 -> {Answer#{relays => true}, Memory};
-        Contract ->
-            {Facts, Next} = node_facts:poll(Survey#{contract => Contract}, Others, Memory),
-            Late = poll_answer:listed_late(remote:with_late(Survey), deadline(0), maps:get(late, Earlier, #{})),
-            Keys = poll_answer:later_keys(remote:with_late(Survey), Look, Run, Next#{late => Late}),
-            {maps:merge(Answer, maps:merge(Facts, Keys)), Next#{late => Late}}
-    end.
+    {Facts, Polled} = node_facts:poll(Survey#{overview => IsOverview}, Others, Memory),
+    Next = Polled#{late => poll_answer:listed_late(remote:with_late(Survey), deadline(0), maps:get(late, Earlier, #{}))},
+    Keys = poll_answer:cluster_keys(Next) ++ [Key || not IsOverview, Key <- Run ++ poll_answer:agent_keys(Node, Next)],
+    {maps:merge(Answer, maps:merge(Facts, maps:from_list(Keys))), Next}.
 
 %% Sorts the queues into the quorum queues and the others. That is needed only if a record, a node or a node's processes have changed.
-take_stock(#{up := Up, processes := Processes}, Queues, Contract, #{stock := {Queues, Up, Processes, Contract}} = Memory) -> Memory;
-take_stock(#{node := Node, processes := Processes} = Survey, Queues, Contract, Memory) ->
-    Stopped = case Contract >= 5 of true -> leftovers:stopped(Node, proplists:get_value(Node, Processes, [])); false -> #{} end,
-    inventory:take(Survey, Queues, Contract, Stopped, Memory).
+take_stock(#{up := Up, processes := Processes}, Queues, #{stock := {Queues, Up, Processes}} = Memory) -> Memory;
+take_stock(#{node := Node, processes := Processes} = Survey, Queues, Memory) ->
+    inventory:take(Survey, Queues, leftovers:stopped(Node, proplists:get_value(Node, Processes, [])), Memory).
 
 %% RabbitMQ gets a new supervisor at each start, also by `start_app`. A process id contains a number that is new in each Erlang node.
 run(Node) ->

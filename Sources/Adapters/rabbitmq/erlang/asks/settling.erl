@@ -47,7 +47,7 @@ renewed(#{node := Node, up := Up, processes := Processes} = Survey, Known) ->
     Deadline = deadline(250),
     Sets = [{N, maps:from_keys(case answer(Request, Deadline) of none -> Names; New -> New end, true)} || {N, Names, Request} <- Asked],
     maps:from_list([{Name, Before#{now => case Now of
-        {_, _, Shows} -> {Q, inventory:replica_nodes(Q, Sets, Up), Shows};
+        {_, _, IsStopped} -> {Q, inventory:replica_nodes(Q, Sets, Up), IsStopped};
         {_, Live} -> {Q, Live}
     end}} || Q <- Queues, Name <- [queue_record:name(Q)], #{Name := #{now := Now} = Before} <- [Known],
         queue_record:type(Q) =:= queue_record:type(element(1, Now))]).

@@ -1,7 +1,7 @@
 %% Commands and explanations for operators.
 -module(advice).
 
--export([absence/3, forget/1, recovery/2, remedies/3, resize/1, tool/2]).
+-export([absence/3, forget/1, recovery/2, remedies/2, resize/1, tool/2]).
 -export_type([probe/0]).
 -import(json_text, [text/2]).
 
@@ -47,16 +47,13 @@ absence(Name, CookieFile, Probe) ->
         {error, _} -> ["is not running: there is no Erlang node on ", Host]
     end.
 
-%% What an operator runs for an alarm. Before contract 7 also for a watched group whose member is lost.
--spec remedies(node(), progress:memory(), integer()) -> #{atom() | binary() => binary()}.
-remedies(Node, #{settings := Settings, split_off := SplitOff, hangs := #{hung := Hung}}, Contract) ->
+%% What an operator runs for an alarm.
+-spec remedies(node(), progress:memory()) -> #{atom() | binary() => binary()}.
+remedies(Node, #{settings := Settings, split_off := SplitOff, hangs := #{hung := Hung}}) ->
     Choices = [{?RAFT_DOWN, [start_raft(Node) || maps:get(starts_raft, Settings, false)] ++ [rejoin([Node])]}
         | [{Alarm, end_process(Node, Id, Part, Settings)} || {Alarm, Id, Part} <- hung_process:alarms(Hung)]],
     maps:from_list([{Alarm, Command} || {Alarm, Commands} <- Choices, [Command | _] <- [lists:filter(fun is_shown/1, Commands)]]
-        ++ [{?SPLIT, rejoin(SplitOff)} || SplitOff =/= []]
-        ++ [Remedy || Contract < 7, Remedy <- [
-            {stream, text("~ts delete_replica --vhost {1} {2} {node}", [tool("rabbitmq-streams", Node)])},
-            {'classic queue', forget(Node)}]]).
+        ++ [{?SPLIT, rejoin(SplitOff)} || SplitOff =/= []]).
 
 is_shown(Command) -> byte_size(Command) =< ?LONGEST_REMEDY andalso json_text:printable(Command, ?LONGEST_REMEDY) =:= Command.
 

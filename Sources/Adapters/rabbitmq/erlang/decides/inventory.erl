@@ -1,7 +1,7 @@
 %% Which queues there are, and which of them a poll has to ask.
 -module(inventory).
 
--export([classic_processes/1, is_at_rest/3, is_outdated/3, outdated/1, recall/3, replica_nodes/3, take/5]).
+-export([classic_processes/1, is_at_rest/3, is_outdated/3, outdated/1, recall/3, replica_nodes/3, take/4]).
 -import(progress, [hung/3]).
 
 -include("../adapter.hrl").
@@ -10,18 +10,16 @@
 -define(LONGEST_REST, 60000).
 
 %% Sorts the queues into the quorum queues and the others. `Stopped` are the replicas of which this node has only files.
-%% `Shows` has the contract, which decides on a quorum queue's keys, and whether its replica is one of these.
--spec take(progress:survey(), [queue_record:queue()], integer(), #{atom() => true}, progress:memory()) -> progress:memory().
-take(#{up := Up, processes := Processes}, Queues, Contract, Stopped, Memory) ->
+-spec take(progress:survey(), [queue_record:queue()], #{atom() => true}, progress:memory()) -> progress:memory().
+take(#{up := Up, processes := Processes}, Queues, Stopped, Memory) ->
     {Managed, Others} = lists:partition(fun queue_record:is_quorum_queue/1, Queues),
     Sets = [{N, maps:from_keys(Names, true)} || {N, Names} <- Processes],
     Groups = [begin
         {Name, {Ra, _}} = {queue_record:name(Q), queue_record:pid(Q)},
-        Shows = {Contract, is_map_key(Ra, Stopped)},
-        {Name, recall(Name, {Q, replica_nodes(Q, Sets, Up), Shows}, maps:get(groups, Memory, #{}))}
+        {Name, recall(Name, {Q, replica_nodes(Q, Sets, Up), is_map_key(Ra, Stopped)}, maps:get(groups, Memory, #{}))}
     end || Q <- Managed],
     %% Files go without a change of processes.
-    Stock = case map_size(Stopped) of 0 -> {Queues, Up, Processes, Contract}; _ -> again end,
+    Stock = case map_size(Stopped) of 0 -> {Queues, Up, Processes}; _ -> again end,
     Servers = [{element(1, queue_record:pid(Q)), N} || {_, #{now := {Q, Running, _}}} <- Groups, N <- Running],
     %% Each poll sends them to their nodes, and encoding thousands of atoms is slow.
     Replicas = maps:map(fun(_, Its) -> {[Ra || {Ra, _} <- Its], term_to_binary(Its)} end,

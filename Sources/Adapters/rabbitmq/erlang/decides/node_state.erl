@@ -14,7 +14,7 @@
 
 %% The keys of a poll that describe the node. `Unknown` are the queues of other types than those that Muster knows.
 -spec keys(progress:survey(), [{term(), term()}] | none, [queue_record:queue()], string(), progress:memory()) -> map().
-keys(#{node := Node, time := Time, contract := Contract} = Survey, Alarms, Unknown, DefaultRack, Memory) ->
+keys(#{node := Node, time := Time} = Survey, Alarms, Unknown, DefaultRack, Memory) ->
     #{settings := Settings, disk := Disk, quorums := Quorums, split_off := SplitOff, split_known_until := SplitKnownUntil} = Memory,
     #{hangs := #{hung := Hung}} = Memory,
     Unseen = [<<"the node's alarms, which it did not report in time">> || Alarms =:= none]
@@ -22,7 +22,7 @@ keys(#{node := Node, time := Time, contract := Contract} = Survey, Alarms, Unkno
         ++ [text("the members of the quorum \"~ts\", none of which is responding", [Key])
             || {Key, Seen} <- maps:to_list(Quorums), Seen =:= #{}]
         ++ [text("queues of the type ~ts", [Type]) || Type <- lists:usort(lists:map(fun queue_record:type/1, Unknown))],
-    Keys = [{checks, true} | rack(Settings, Memory, DefaultRack, Contract)]
+    Keys = [{checks, true} | rack(Settings, Memory, DefaultRack)]
         ++ [{cluster, Id} || #{cluster := Id} <- [Settings], is_binary(Id)]
         ++ [Key || #{nodes := [_ | _] = Nodes} <- [Settings], Key <- [{nodes, lists:sort(Nodes)}, {forget, advice:forget(Node)}]]
         ++ [{room, Space#{reserve => queue_record:number(maps:get(limit, Settings, 0))}}
@@ -71,12 +71,12 @@ space(Output) ->
         || {match, [Size, Free]} <- [re:run(Output, " (\\d+) +\\d+ +(\\d+) +\\d+% ", [unicode, {capture, all_but_first, binary}])]].
 
 %% This node's zone, or else the rack in the environment. Nothing while it is unknown whether it has a zone.
-rack(#{node_tags := Tags, zone_tag := _} = Settings, Memory, Default, Contract) ->
+rack(#{node_tags := Tags, zone_tag := _} = Settings, Memory, Default) ->
     case zone(Tags, Settings, Memory) of
         [] -> [{rack, Rack} || Rack <- rack_name(text("~ts", [Default]))];
-        [Zone] -> [{rack, Zone} | [{rackInferred, true} || Contract >= 7]]
+        [Zone] -> [{rack, Zone}, {rackInferred, true}]
     end;
-rack(_, _, _, _) -> [].
+rack(_, _, _) -> [].
 
 %% Since 4.4, RabbitMQ spreads a queue's members over the values of a node tag. A node has one rack for all queues, so the tag in the
 %% node's settings comes first: it does not change while queues come and go.

@@ -1,8 +1,7 @@
-%% What the answer to a poll contains, which depends on the agent's contract, and when it is due.
+%% What the answer to a poll contains, and when it is due.
 -module(poll_answer).
 
--export([contract/1, later_keys/4, listed_late/3, renew_figures/3, shown/3, takes_late/1, takes_learners/1, wait_limit/3,
-    without_late/2]).
+-export([agent_keys/2, cluster_keys/1, listed_late/3, renew_figures/3, takes_learners/1, wait_limit/3]).
 -import(progress, [running/2]).
 
 %% For how many milliseconds regular polls go on listing a node that was late. On a full link only some answers are late.
@@ -13,40 +12,24 @@
 -define(BATCH, 16).
 
 %% An agent refuses the keys of a later contract than its own.
-contract(Request) -> maps:get(<<"contract">>, Request, 1).
+takes_learners(Look) -> maps:get(<<"contract">>, Look, 0) >= 10.
 
-takes_late(Look) -> maps:get(takes_late, Look, contract(Look) >= 8).
+%% The keys that an overview has too.
+-spec cluster_keys(progress:memory()) -> [{atom(), term()}].
+cluster_keys(#{quorums := Quorums, watched := Watched, late := Late}) ->
+    [{relays, true}, {watched, [Text || #{group := Text} <- maps:values(Quorums) ++ maps:values(Watched)]}]
+        ++ [{late, lists:sublist(lists:sort(maps:keys(Late)), 256)} || map_size(Late) > 0].
 
-takes_learners(Look) -> maps:get(takes_learners, Look, contract(Look) >= 10).
-
-%% The keys that contract 3 and later ones have added, except those that describe the node. `Run` is the key `run`, if it is known.
--spec later_keys(progress:survey(), map(), [{run, binary()}], progress:memory()) -> map().
-later_keys(#{node := Node, late := Late}, Look, Run, Memory) ->
-    #{settings := Settings, quorums := Quorums, watched := Watched, late := Listed} = Memory,
-    Contract = contract(Look),
-    maps:from_list([{relays, true}, {watched, shown(Look, Late, maps:values(Quorums) ++ maps:values(Watched))}]
-        ++ [Key || Contract >= 5, Key <- [{showsAll, true}, {remedies, advice:remedies(Node, Memory, Contract)}, {batch, ?BATCH}]]
-        ++ [Key || Contract >= 6, Key <- [{takesOver, true}, {tool, advice:tool("rabbitmqctl", Node)} | Run]]
-        ++ [Key || Contract >= 7, Key <- [{recovery, advice:recovery(Node, Memory)} | advice:resize(Settings)]]
-        ++ [{late, lists:sublist(lists:sort(maps:keys(Listed)), 256)} || takes_late(Look), map_size(Listed) > 0]).
+%% The adapter's capabilities, and the commands for operators.
+-spec agent_keys(node(), progress:memory()) -> [{atom(), term()}].
+agent_keys(Node, #{settings := Settings} = Memory) ->
+    [{showsAll, true}, {batch, ?BATCH}, {takesOver, true}, {remedies, advice:remedies(Node, Memory)},
+        {tool, advice:tool("rabbitmqctl", Node)}, {recovery, advice:recovery(Node, Memory)} | advice:resize(Settings)].
 
 %% The nodes for the key `late`, each with the time until which it stays there. Each change of that key is costly for the agent.
 listed_late(#{fresh := IsFresh, time := Time, late := Late} = Survey, Now, Earlier) ->
     Kept = maps:filter(fun(_, Until) -> Time < Until andalso not IsFresh end, maps:with(running(Survey, rabbit), Earlier)),
     maps:merge(Kept, maps:from_keys(Late, Now + ?LATE_FOR)).
-
-%% The groups of a poll. An agent that does not know `late` would take the earlier answers of late nodes for fresh ones.
-shown(Look, Late, Groups) ->
-    case takes_late(Look) orelse Late =:= [] of
-        true -> [Text || #{group := Text} <- Groups];
-        false -> [without_late(maps:get(latest, Seen, Facts), Late) || #{facts := Facts} = Seen <- Groups]
-    end.
-
-without_late(#{leader := Leader, members := Members} = Group, Late) ->
-    case lists:member(Leader, Late) of
-        true -> maps:without([bytes, written, failed], Group#{leader := null, members := maps:map(fun(_, _) -> null end, Members)});
-        false -> Group#{members := maps:merge(Members, maps:with(maps:keys(Members), maps:from_keys(Late, null)))}
-    end.
 
 %% When a regular poll stops waiting for other nodes. Their responses can queue behind the copy of a queue, and the waits of all stages
 %% together must not make the poll overdue. The poll that loses a node has spent its time on that one, and needs the answers of the others.

@@ -133,16 +133,16 @@ newcomers(#{time := Time, answers := Answers}, Cluster, Running, Before) ->
     end,
     {Servers, [N || {{_, N} = Server, Since} <- maps:to_list(Servers), not is_map_key(Server, Known) orelse IsUnlisted(N, Since)]}.
 
-%% Completes what this poll has `Seen` of a queue with the keys that depend on the contract, and with its JSON.
+%% Completes what this poll has `Seen` of a queue with the keys that only this node's agent needs, and with its JSON.
 confirmed(#{node := Node, fresh := IsFresh, time := Time, queue_count := Count} = Survey, State, #{facts := Facts} = Seen, Before) ->
-    #{now := {_, _, {Contract, IsStopped}} = Now} = Before,
+    #{now := {_, _, IsStopped} = Now} = Before,
     #{total := Total} = Meter = meter:read(State, Time, maps:get(meter, Before, meter:new())),
     StraySince = stray_since(Survey, Facts, Before),
     IsLeftover = IsStopped andalso not is_map_key(Node, maps:get(members, Facts))
-        orelse Contract >= 5 andalso StraySince =/= none andalso Time - StraySince >= ?JOINS_WITHIN,
+        orelse StraySince =/= none andalso Time - StraySince >= ?JOINS_WITHIN,
     Group = maps:merge(Facts, maps:from_list(
-        [{written, Total} || Contract >= 4, is_map(State)] ++ [{leftover, true} || IsLeftover]
-        ++ [{failed, [Node]} || Contract >= 3, has_crashed(Survey, Facts)])),
+        [{written, Total} || is_map(State)] ++ [{leftover, true} || IsLeftover]
+        ++ [{failed, [Node]} || has_crashed(Survey, Facts)])),
     Text = case not IsFresh andalso Count > ?MANY_QUEUES andalso has_only_grown(Before, Seen) of
         true -> maps:get(group, Before);
         false -> json_text:encoded(Group)
@@ -152,7 +152,7 @@ confirmed(#{node := Node, fresh := IsFresh, time := Time, queue_count := Count} 
 %% A queue whose leader is late: that leader's last answer, or else the queue's record, with the bad news that other nodes have since.
 %% Its `index` is forgotten, so that the next answer is not compared with an old one.
 unconfirmed(#{node := Node, up := Up, written := Written, late := Late} = Survey, Wants, Leader, #{now := Now} = Before, Attempt) ->
-    {Q, Running, {Contract, _}} = Now,
+    {Q, Running, _} = Now,
     {{resource, Host, queue, Name}, {Ra, _}, Recorded} = {queue_record:name(Q), queue_record:pid(Q), queue_record:recorded_nodes(Q)},
     Last = case Attempt of #{facts := #{leader := Leader}} -> Attempt; _ -> Before end,
     Earlier = case Last of #{latest := #{leader := Leader} = Latest} -> Latest; _ -> #{members => maps:from_keys(Recorded, null)} end,
@@ -173,7 +173,7 @@ unconfirmed(#{node := Node, up := Up, written := Written, late := Late} = Survey
         true -> Heading#{leader => null, members => maps:map(fun(_, _) -> null end, Members)};
         false -> maps:merge(maps:with([bytes], Earlier), Heading#{leader => Leader, members => Members})
     end,
-    Group = maps:merge(maps:with([written || Contract >= 4] ++ [failed || Contract >= 3, has_crashed(Survey, Facts)], Earlier), Facts),
+    Group = maps:merge(maps:with([written | [failed || has_crashed(Survey, Facts)]], Earlier), Facts),
     Standing = progress:standing(maps:get(members, Facts), []),
     inventory:outdated(maps:merge(Last, Standing#{now => Now, index => none, facts => Facts, latest => Group, learners => Learners,
         caught_up => [], group => case Last of #{latest := Group, group := Text} -> Text; _ -> json_text:encoded(Group) end})).

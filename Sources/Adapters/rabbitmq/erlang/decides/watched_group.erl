@@ -100,7 +100,7 @@ heading(#{restarts := Restarts} = Survey, Q, Nodes) ->
         stream ->
             [{handsOver, true} || Restarts]
                 ++ [{wants, min(max(1, queue_record:number(Size)), 64)}
-                    || maps:get(contract, Survey, 1) >= 7, [Size | _] <- [queue_record:declared_size(Q) ++ implied_size(Nodes)]];
+                    || not maps:get(overview, Survey, false), [Size | _] <- [queue_record:declared_size(Q) ++ implied_size(Nodes)]];
         _ -> [{needs, 1}]
     end]).
 
