@@ -22,11 +22,11 @@ import Testing
     }
 
     private func cancel() -> String {
-        encode(
-            host.ask([
-                "do": "change", "contract": 10, "key": ["APP", "s"], "next": ["cancel": true], "now": ["n1", "n2"],
-                "becomes": ["n2"], "replicas": ["n2"],
-            ]))
+        let change: Object = [
+            "key": ["APP", "s"], "next": ["cancel": true], "now": ["n1", "n2"], "becomes": ["n2"], "replicas": ["n2"],
+        ]
+        let answers = host.ask(["do": "changes", "contract": 10, "changes": [change]])["answers"] as? [Object]
+        return answers?.first.map(encode) ?? ""
     }
 
     @Test func aPollShowsItsMembersAndItsDestination() {

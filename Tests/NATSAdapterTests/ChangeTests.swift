@@ -15,14 +15,13 @@ import Testing
 
     private func add() -> String { change(["add": "n2"], now: ["n1"], to: ["n2"]) }
 
-    @Test(arguments: [(7, "deferred"), (6, "failed")])
-    func changesForWhichNoTimeIsLeftAreDeferred(contract: Int, key: String) {
+    @Test func changesForWhichNoTimeIsLeftAreDeferred() {
         host.reports = [report("n1"), report("n2")]
         host.answers[Self.move] = [[:]]
         host.onRequest = { [unowned host] in if $0 == Self.move { host.now += .seconds(3) } }
         let change: Object = ["key": ["APP", "s"], "next": ["add": "n2"], "now": ["n1"], "replicas": ["n2"]]
-        let response = host.ask(["do": "changes", "contract": contract, "changes": Array(repeating: change, count: 4)])
-        #expect((response["answers"] as? [Object])?.map(\.keys.first) == [nil, nil, nil, key])
+        let response = host.ask(["do": "changes", "contract": 9, "changes": Array(repeating: change, count: 4)])
+        #expect((response["answers"] as? [Object])?.map(\.keys.first) == [nil, nil, nil, "deferred"])
         #expect(host.orders.count == 3)
     }
 
@@ -195,7 +194,6 @@ import Testing
         #expect(change(["cancel": true], now: ["n1", "n2", "n4"], to: []).contains("its replicas are on"))
         #expect(change(["cancel": true], now: all, to: [], ["becomes": ["n1", "n3", "n4"]]).contains("being moved to"))
         #expect(host.orders.isEmpty)
-        // An agent of contract 1 asks for the former members.
         for next in [["cancel": true], ["drop": "n3"]] as [Object] {
             #expect(change(next, now: all, to: ["n1", "n2", "n4"], ["becomes": ["n3", "n2", "n1"]]) == "{}")
         }
@@ -216,7 +214,7 @@ import Testing
         host.greeting["version"] = "2.11.0"
         let consumers = [consumer("led", raft("n1", [peer("n2")])), consumer("followed", raft("n2"))]
         host.reports = [report("n1", [stream(raft("n1"), consumers: consumers)])]
-        #expect(host.look(contract: 6)["takesOver"] as? Bool == true)
+        #expect(host.look()["takesOver"] as? Bool == true)
         host.requests = []
         let groups: [Object] = ["led", "followed", "gone"].map { ["kind": "consumer", "key": ["APP", "s", $0]] }
         _ = host.ask(["do": "take-over", "groups": groups])

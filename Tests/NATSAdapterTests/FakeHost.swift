@@ -61,8 +61,8 @@ final class FakeHost: NATSAdapter.Host {
         try! JSONSerialization.jsonObject(with: Data(adapter.answer(Array(encode(request).utf8)))) as! Object
     }
 
-    func look(contract: Int = 3, fresh: Bool = true) -> Object {
-        ask(["do": "look", "contract": contract, "fresh": fresh])
+    func look(fresh: Bool = true) -> Object {
+        ask(["do": "look", "contract": 9, "fresh": fresh])
     }
 
     /// The first stream of a new look.

@@ -11,7 +11,7 @@ import Testing
     /// The procedures of a new poll that name a group, as `when name`.
     private func named() -> [String] {
         host.now += .seconds(2)
-        return (host.look(contract: 8, fresh: false)["recovery"] as? [Object] ?? []).compactMap { procedure in
+        return (host.look(fresh: false)["recovery"] as? [Object] ?? []).compactMap { procedure in
             (procedure["name"] as? String).map { "\(procedure["when"] as? String ?? "") \($0)" }
         }
     }
@@ -49,7 +49,7 @@ import Testing
     @Test func aMoveWithoutAQuorumIsCancelledBeforeAnyServerIsRemoved() {
         host.reports = [report("n1", [stream(raft(nil, ["n2", "n3", "n4"].map { peer($0) }))]), report("n2")]
         #expect(named() == ["quorum-lost APP/s"])
-        #expect((host.look(contract: 8)["recovery"] as? [Object])?.first?["command"] as? String == Advice.cancelMove)
+        #expect((host.look()["recovery"] as? [Object])?.first?["command"] as? String == Advice.cancelMove)
     }
 
     @Test func since215ACancellationNeedsAQuorum() {

@@ -11,7 +11,7 @@ import Testing
         copy["config"] = settings.merging(["num_replicas": 3]) { $1 }
         let details = account.merging(["id": "APP", "stream_detail": [copy]]) { $1 }
         host.reports = [report("n1", data: server.merging(["account_details": [details]]) { $1 })]
-        let look = host.look(contract: 5)
+        let look = host.look()
         let limits = (look["limits"] as? [Object] ?? []).map { limit in
             ["name", "node", "free", "capacity"].compactMap(limit.json).joined(separator: " ")
         }
@@ -31,10 +31,11 @@ import Testing
             "id": "APP", "reserved_storage": 1000, "stream_detail": [stream(raft("n1", [peer("n2"), peer("n3")]))],
         ]
         host.reports = [report("n1", data: ["account_details": [details]]), report("n2")]
-        let look = host.look(contract: 5)
+        let look = host.look()
         #expect(look.json("limits")?.contains("peer-remove n3") == isRecommended)
-        #expect(look.json("remedies")?.contains("peer-remove") == isRecommended)
-        #expect(look.json("remedies")?.contains("nats stream rm {2} --force") == true)
+        let repairs = (look["recovery"] as? [Object] ?? []).filter { $0["when"] as? String == "member-lost" }
+        #expect(repairs.map(encode).joined().contains("peer-remove") == isRecommended)
+        #expect(look.json("recovery")?.contains("nats stream rm {2} --force") == true)
     }
 
     @Test func anAccountWithoutLimitsHasNone() {

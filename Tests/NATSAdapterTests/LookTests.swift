@@ -12,26 +12,32 @@ import Testing
             + ["n2", "n3"].map { report($0, [stream(raft("n1"), end: others)]) }
     }
 
-    @Test func eachContractGetsOnlyItsKeys() {
+    @Test func aPollDescribesTheServerAndItsStreams() {
         host.reports = [
             report("n1", [stream(raft("n1"), wants: 1, tags: ["SSD", "!old"])]), report("n2"), report("n3"),
         ]
-        let group = #"{"bytes":70,"key":["APP","s"],"leader":"n1","members":{"n1":0},"wants":1}"#
-        #expect(encode(host.ask(["do": "look"])) == #"{"groups":[\#(group)],"node":"n1"}"#)
-        #expect(encode(host.look(contract: 2)) == #"{"cancels":true,"groups":[\#(group)],"node":"n1","relays":true}"#)
         let look = host.look()
         #expect(look.json("cluster") == #""c""# && look.json("nodes") == #"["n1","n2","n3"]"#)
         #expect(look.json("tags") == #"["node:n1"]"# && look["alarms"] == nil && look["unseen"] == nil)
-        #expect(host.stream.json("requires") == #"["ssd"]"#)
+        #expect(look["cancels"] as? Bool == true && look["relays"] as? Bool == true && look.json("node") == #""n1""#)
+        #expect(
+            encode(host.stream)
+                == #"{"bytes":70,"key":["APP","s"],"leader":"n1","members":{"n1":0},"requires":["ssd"],"wants":1,"written":0}"#
+        )
+    }
+
+    @Test func anAgentBeforeContractNineIsToldToUpgrade() {
+        let reason = host.ask(["do": "look", "contract": 8])["failed"] as? String
+        #expect(reason?.hasSuffix("needs 9: upgrade the agent to 0.8.0 or later, and restart it") == true)
+        #expect(host.requests.isEmpty)
     }
 
     @Test func aRestartBetweenTwoPollsChangesTheRun() {
         lead()
-        #expect(host.look(contract: 5)["run"] == nil)
-        #expect(host.look(contract: 6)["run"] as? String == "ID1")
+        #expect(host.look()["run"] as? String == "ID1")
         host.greeting["server_id"] = "ID2"
         for socket in host.sockets { socket.isClosed = true }
-        #expect(host.look(contract: 6, fresh: false)["run"] as? String == "ID2")
+        #expect(host.look(fresh: false)["run"] as? String == "ID2")
     }
 
     /// The user has no tags and no user of the account, and n3 does not answer.
@@ -40,7 +46,7 @@ import Testing
         let limits: Object = ["config": ["max_storage": 900, "unique_tag": "az:"] as Object, "storage": 100]
         let held = stream(raft("n2"), wants: 1, consumers: [consumer("billing", raft("n2"))])
         host.reports = [report("n1", tags: []), report("n2", [held], tags: ["az:b"], data: limits)]
-        let look = host.ask(["do": "look", "contract": 3, "overview": true])
+        let look = host.ask(["do": "look", "contract": 9, "overview": true])
         #expect(
             (look["overview"] as? Object)?.json("nodes")
                 == #"{"n1":{"tags":[]},"n2":{"rack":"b","room":{"capacity":900,"free":800},"tags":["az:b"]}}"#)
@@ -200,20 +206,20 @@ import Testing
         #expect(host.stream.json("members") == #"{"n1":0,"n2":\#(lag)}"#)
     }
 
-    @Test(arguments: [(3, 7, 30), (3, 6, nil), (7, 7, nil)])
-    func aReplicaThatIsBehindReportsItsSize(end: Int, contract: Int, stored: Int?) {
+    @Test(arguments: [(3, 30), (7, nil)])
+    func aReplicaThatIsBehindReportsItsSize(end: Int, stored: Int?) {
         host.reports = [
             report("n1", [stream(raft("n2"), end: end, bytes: 30)]), report("n2", [stream(raft("n2", [peer("n1")]))]),
         ]
-        #expect((host.look(contract: contract)["groups"] as? [Object])?.first?["stored"] as? Int == stored)
+        #expect((host.look()["groups"] as? [Object])?.first?["stored"] as? Int == stored)
     }
 
-    @Test(arguments: [(3, 8, 3), (3, 7, nil), (7, 8, nil)])
-    func aReplicaThatIsBehindReportsItsPosition(end: Int, contract: Int, position: Int?) {
+    @Test(arguments: [(3, 3), (7, nil)])
+    func aReplicaThatIsBehindReportsItsPosition(end: Int, position: Int?) {
         host.reports = [
             report("n1", [stream(raft("n2"), end: end, bytes: 30)]), report("n2", [stream(raft("n2", [peer("n1")]))]),
         ]
-        #expect((host.look(contract: contract)["groups"] as? [Object])?.first?["position"] as? Int == position)
+        #expect((host.look()["groups"] as? [Object])?.first?["position"] as? Int == position)
     }
 
     @Test func aMemberIsNotReachedIfItsServerOrItsReplicaIsSilent() {
@@ -239,7 +245,7 @@ import Testing
             ["name": "Server name unknown at this time (peerID: 44jzkV9D)", "peer": ServerNames.id(of: "n47")],
         ])
         #expect(host.stream.json("members")?.contains("n47") == false)
-        let groups = host.ask(["do": "look", "contract": 5, "known": ["n47"]])["groups"] as? [Object]
+        let groups = host.ask(["do": "look", "contract": 9, "known": ["n47"]])["groups"] as? [Object]
         #expect(groups?.first?.json("members") == #"{"n1":0,"n2":0,"n47":null}"#)
         #expect(ServerNames.id(of: "n2") == "44jzkV9D")
     }
@@ -388,6 +394,7 @@ import Testing
         #expect(
             host.watched.dropFirst().map(encode) == [
                 #"{"handsOver":true,"key":["APP","s","busy"],"kind":"consumer","leader":"n2","members":{"n1":0,"n2":0,"n3":900},"relayed":true}"#,
+                #"{"key":["APP","s","elsewhere"],"kind":"consumer","leader":"n2","members":{"n2":0},"relayed":true}"#,
                 #"{"key":["APP","s","lonely"],"kind":"consumer","leader":"n1","members":{"n1":0},"relayed":true}"#,
             ])
     }

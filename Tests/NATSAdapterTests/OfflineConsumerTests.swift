@@ -176,7 +176,7 @@ import Testing
 
     @Test func theCheckWarnsOfAUserThatMayNotListThem() {
         host.forbidden = ["$JS.API.CONSUMER.NAMES.muster-check-w"]
-        let answer = host.ask(["do": "check", "contract": 7])
+        let answer = host.ask(["do": "check", "contract": 9])
         #expect(answer.json("warnings")?.contains("CONSUMER.NAMES.*") == true)
         #expect(answer.json("problems")?.contains("CONSUMER.NAMES") == false)
     }

@@ -18,19 +18,24 @@ import Testing
     }
 
     /// The key of the answer; empty if the change has begun.
-    private func outcome(of next: Object, contract: Int = 8) -> String? {
+    private func outcome(of next: Object) -> String? {
         let change: Object = ["key": ["APP", "s"], "next": next, "now": ["n1"], "replicas": ["n2"]]
-        let response = host.ask(["do": "changes", "contract": contract, "changes": [change]])
+        let response = host.ask(["do": "changes", "contract": 9, "changes": [change]])
         return (response["answers"] as? [Object])?.first?.keys.joined()
     }
 
-    @Test(arguments: [
-        (10008, 8, "deferred"), (10118, 8, "deferred"), (10008, 6, "failed"), (10124, 8, "failed"),
-        (10005, 8, "refused"),
-    ])
-    func onlyALastingErrorRefusesAMove(code: Int, contract: Int, expected: String) {
+    @Test(arguments: [(10008, "deferred"), (10118, "deferred"), (10124, "failed"), (10005, "refused")])
+    func onlyALastingErrorRefusesAMove(code: Int, expected: String) {
         host.answers[ChangeTests.move] = Self.error(code)
-        #expect(outcome(of: ["add": "n2"], contract: contract) == expected)
+        #expect(outcome(of: ["add": "n2"]) == expected)
+    }
+
+    @Test func aSingleChangeIsNeverDeferred() {
+        host.answers[ChangeTests.move] = Self.error(10008)
+        let change: Object = [
+            "do": "change", "key": ["APP", "s"], "next": ["add": "n2"], "now": ["n1"], "replicas": ["n2"],
+        ]
+        #expect(encode(host.ask(change)) == #"{"failed":"no"}"#)
     }
 
     @Test(arguments: [info, stepDown]) func anOutageThatLastsDefersATransfer(subject: String) {

@@ -6,7 +6,7 @@ import Testing
     let host = FakeHost()
 
     private func commands(when damage: String, kind: String? = nil) -> [String] {
-        (host.look(contract: 7)["recovery"] as? [Object] ?? [])
+        (host.look()["recovery"] as? [Object] ?? [])
             .filter { $0["when"] as? String == damage && $0["kind"] as? String == kind }.compactMap {
                 $0["command"] as? String
             }
@@ -26,7 +26,7 @@ import Testing
     func withoutARescueTheAdviceStatesItsRisk(version: String, action: String, risk: String) throws {
         host.greeting["version"] = version
         host.reports = [report("n1")]
-        let advice = try #require((host.look(contract: 7)["recovery"] as? [Object])?.first)
+        let advice = try #require((host.look()["recovery"] as? [Object])?.first)
         #expect(advice.json("action")?.contains(action) == true && advice.json("risk")?.contains(risk) == true)
     }
 

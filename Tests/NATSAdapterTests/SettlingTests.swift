@@ -154,12 +154,10 @@ import Testing
         #expect(host.watched.count == 1)
     }
 
-    @Test(arguments: [(6, "remedies"), (7, "recovery")]) func onlyAMissingServerIsOfferedForRemoval(
-        contract: Int, key: String
-    ) {
+    @Test func onlyAMissingServerIsOfferedForRemoval() {
         set([.silent])
-        #expect(host.look(contract: contract).json(key)?.contains("peer-remove") == false)
+        #expect(host.look().json("recovery")?.contains("peer-remove") == false)
         set([.silent], on: ["n1", "n2"])
-        #expect(host.look(contract: contract).json(key)?.contains("peer-remove") == true)
+        #expect(host.look().json("recovery")?.contains("peer-remove") == true)
     }
 }

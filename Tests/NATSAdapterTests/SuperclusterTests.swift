@@ -18,13 +18,13 @@ import Testing
     }
 
     @Test func aStreamRequiresTheTagOfItsCluster() {
-        let look = host.look()
+        let look = host.ask(["do": "look", "contract": 9, "known": ["n1", "n3"]])
         #expect(look.json("tags") == #"["in cluster c","node:n1"]"#)
         #expect(requirements(in: look) == [#"["in cluster c"]"#, #"["in cluster west"]"#])
     }
 
     @Test func anOverviewHasTheSameTags() {
-        let look = host.ask(["do": "look", "contract": 3, "overview": true])
+        let look = host.ask(["do": "look", "contract": 9, "overview": true])
         let nodes = (look["overview"] as? Object)?["nodes"] as? [String: Object]
         #expect(nodes?["n3"]?.json("tags") == #"["in cluster west","node:n3"]"#)
         #expect(requirements(in: look) == [#"["in cluster c"]"#, #"["in cluster west"]"#])
@@ -33,7 +33,7 @@ import Testing
     @Test(arguments: [(["n1", "n2"], 2), (["n1", "n3"], 3)])
     func aClusterWithoutAgentsIsNotAskedForItsStreams(known: [String], count: Int) {
         host.reports[2] = report("n3", [stream(raft("n3"), name: "far", wants: 1)], cluster: "west")
-        let look = host.ask(["do": "look", "contract": 5, "known": known])
+        let look = host.ask(["do": "look", "contract": 9, "known": known])
         #expect((look["groups"] as? [Object])?.count == count)
         #expect(host.requests.contains { $0.body.contains("west") } == known.contains("n3"))
     }

@@ -22,9 +22,9 @@ import Testing
     }
 
     /// The first stream of a look after some seconds.
-    private func first(after seconds: Int = 10, contract: Int = 4, fresh: Bool = false) -> Object {
+    private func first(after seconds: Int = 10, fresh: Bool = false) -> Object {
         host.now += .seconds(seconds)
-        return (host.look(contract: contract, fresh: fresh)["groups"] as? [Object])?.first ?? [:]
+        return (host.look(fresh: fresh)["groups"] as? [Object])?.first ?? [:]
     }
 
     private func written(
@@ -34,9 +34,8 @@ import Testing
         return first()["written"] as? Int
     }
 
-    @Test func onlyContractFourGetsTheCounter() {
+    @Test func aPollHasTheCounter() {
         serve(end: 7, held: 7)
-        #expect(first(contract: 3).keys.sorted() == ["bytes", "key", "leader", "members", "wants"])
         #expect(first().keys.sorted() == ["bytes", "key", "leader", "members", "wants", "written"])
     }
 
@@ -96,12 +95,12 @@ import Testing
         #expect(lagging.json("members") == #"{"n1":0,"n2":0,"n3":25}"# && lagging.json("bytes") == "3000")
     }
 
-    @Test(arguments: [(3, nil), (4, "4000")]) func anOverviewHasTheBytesPerSecond(contract: Int, traffic: String?) {
+    @Test func anOverviewHasTheBytesPerSecond() {
         let start = host.now
         // 40 messages arrive in each second.
         host.onRequest = { _ in self.serve(end: 50 + Int((self.host.now - start) / .milliseconds(25)), held: 50) }
-        let look = host.ask(["do": "look", "contract": contract, "overview": true])
+        let look = host.ask(["do": "look", "contract": 9, "overview": true])
         let stream = (look["groups"] as? [Object])?.first
-        #expect(stream?.json("traffic") == traffic && stream?.keys.contains("written") == false)
+        #expect(stream?.json("traffic") == "4000" && stream?.keys.contains("written") == false)
     }
 }

@@ -13,7 +13,7 @@ enum NATSTarget {
     private static let users = "nats://sys:\(secret)@h\nA tls://app:\(secret)@h?handshake_first=true"
     private static let change = #"{"do":"change","key":["A","s"],"#
     private static let requests = [
-        #"{"do":"look"}"#, #"{"do":"look","contract":3}"#, #"{"do":"describe"}"#, #"{"do":"check"}"#,
+        #"{"do":"look"}"#, #"{"do":"look","contract":9}"#, #"{"do":"describe"}"#, #"{"do":"check"}"#,
         #"{"do":"hand-over","groups":[{"kind":"consumer","key":["A","s","c"]},{"kind":"quorum","key":["meta group"]}]}"#,
         change + #""next":{"add":"n2"},"now":["n1"],"replicas":["n2"]}"#,
         change + #""next":{"drop":"n2"},"now":["n1","n2"],"replicas":["n1"]}"#,

@@ -38,7 +38,7 @@ def ask(program: Path, users: str, request: str) -> Message:
     """What the adapter answers with these lines as its file of users."""
     with tempfile.NamedTemporaryFile("w") as file:
         print(users, file=file, flush=True)
-        line = json.dumps({"do": request, "contract": 3})
+        line = json.dumps({"do": request, "contract": 9})
         return json.loads(subprocess.run([program, file.name], input=line, text=True, capture_output=True, timeout=60, check=True).stdout)
 
 

@@ -19,7 +19,7 @@ Ask = Callable[[dict[str, object]], dict[str, Any]]
 
 def poll(ask: Ask, fresh: bool = False) -> dict[str, Any]:
     """The streams by their names."""
-    return {group["key"][1]: group for group in ask({"do": "look", "contract": 6, "fresh": fresh})["groups"]}
+    return {group["key"][1]: group for group in ask({"do": "look", "contract": 9, "fresh": fresh})["groups"]}
 
 
 class Cluster(NATS):

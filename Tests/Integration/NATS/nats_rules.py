@@ -63,7 +63,7 @@ class RulesCheck(Check):
         self.broker = Cluster(directory, ["n1", "n2", "n3", "n4", "n5"], program)
 
     def look(self, name: str) -> dict[str, Any]:
-        return self.ask(name, {"do": "look", "contract": 3})
+        return self.ask(name, {"do": "look", "contract": 9})
 
     def watched(self, name: str, last: str) -> dict[str, Any]:
         """The watched group whose key ends so."""
@@ -117,7 +117,7 @@ class RulesCheck(Check):
         print("a consumer on a dead server is listed, and its repair is refused", flush=True)
         deadline, requests = time.monotonic() + 90, []
         with self.program(staying[0]) as ask:
-            while (group := ask({"do": "look", "contract": 2})["groups"][0])["members"] != dict.fromkeys(goal, 0):
+            while (group := ask({"do": "look", "contract": 9})["groups"][0])["members"] != dict.fromkeys(goal, 0):
                 if time.monotonic() > deadline:
                     raise Failure(f"the repair does not end: {group}, after {requests}")
                 if group["leader"] and "becomes" not in group and dead in group["members"]:

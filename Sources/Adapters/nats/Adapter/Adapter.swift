@@ -1,5 +1,7 @@
 /// Translates between an agent and the NATS server beside it, by the contract for adapters.
 package struct Adapter {
+    private static let oldestContract: UInt64 = 9
+
     private let servers: Servers
     private var lookout: Lookout
 
@@ -38,24 +40,29 @@ package struct Adapter {
     }
 
     private mutating func answer(_ request: JSON) throws(Failure) -> JSONValue {
-        let contract = request["contract"].number ?? 1
+        let contract = request["contract"].number ?? Self.oldestContract
+        guard contract >= Self.oldestContract else {
+            throw Failure(
+                "the agent has adapter contract \(contract), and this adapter needs \(Self.oldestContract): "
+                    + "upgrade the agent to 0.8.0 or later, and restart it")
+        }
         return switch request["do"].text {
         case "look" where request["overview"].isTrue: try Overview(servers, contract: contract).value
         case "look":
             try lookout.look(contract: contract, isFresh: request["fresh"].isTrue, known: request["known"].texts)
-        case "change": ChangeBatch(servers).begin([request], contract: contract)[0].value
-        case "changes": answers(ChangeBatch(servers).begin(Array(request["changes"].elements), contract: contract))
+        case "change": ChangeBatch(servers).begin([request])[0].value
+        case "changes": answers(ChangeBatch(servers).begin(Array(request["changes"].elements)).map(\.inBatch))
         case "hand-over": answers(try HandOver(request, .away, servers: servers).begin())
         case "take-over": answers(try HandOver(request, .back, servers: servers).begin())
         case "describe": try Description(servers).value
-        case "check": check(contract: contract)
+        case "check": check()
         default: throw Failure("the NATS adapter does not support this request")
         }
     }
 
-    private func check(contract: UInt64) -> JSONValue {
+    private func check() -> JSONValue {
         let check = SetUpCheck(servers: servers)
-        let (problems, warnings) = (check.problems(), contract >= 7 ? check.warnings() : [])
+        let (problems, warnings) = (check.problems(), check.warnings())
         return ["problems": .texts(problems), "warnings": JSONValue.texts(warnings).only(if: !warnings.isEmpty)]
     }
 

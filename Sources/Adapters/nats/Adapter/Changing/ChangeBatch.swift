@@ -35,9 +35,9 @@ final class ChangeBatch {
     init(_ servers: Servers) { (self.servers, searches) = (servers, AccountConnections(servers)) }
 
     /// Begins changes. Returns one outcome for each, in their order.
-    func begin(_ requests: [JSON], contract: UInt64) -> [Outcome] {
-        let untried: Outcome = contract >= 7 ? .deferred : .failed("NATS took too long for the other changes")
-        var outcomes = [Outcome](repeating: untried, count: requests.count)
+    func begin(_ requests: [JSON]) -> [Outcome] {
+        var outcomes = [Outcome](
+            repeating: .unavailable("NATS took too long for the other changes"), count: requests.count)
         var waiting: [(place: Int, election: Election, then: (Outcome?) throws(Failure) -> Outcome)] = []
         let began = servers.host.now
         names.meet(requests.flatMap { $0["now"].texts + $0["becomes"].texts })
@@ -69,8 +69,7 @@ final class ChangeBatch {
                 for change in own[done...] { outcomes[change.place] = fail(error) }
             }
         }
-        // A refusal would count against the target, and the next plan would avoid it.
-        return outcomes.map { $0.isUnavailable && contract >= 7 ? .deferred : $0 }
+        return outcomes
     }
 
     /// A connection that fails is not used again.

@@ -5,7 +5,7 @@ enum Outcome: Equatable {
     case refused(String)
     /// It is not known whether the change has begun.
     case failed(String)
-    /// No time was left to try it. The agent asks again after its next poll, but only after 30 s for one that failed.
+    /// It was not tried. The agent asks again after its next poll, but only after 30 s for one that failed.
     case deferred
     /// NATS cannot take the request now, for a reason that has nothing to do with the change's target.
     case unavailable(String)
@@ -29,6 +29,9 @@ enum Outcome: Equatable {
     }
 
     var isUnavailable: Bool { if case .unavailable = self { true } else { false } }
+
+    /// Only a batch may defer a change. A refusal would count against the target, and the next plan would avoid it.
+    var inBatch: Outcome { isUnavailable ? .deferred : self }
 
     var value: JSONValue {
         switch self {

@@ -32,7 +32,7 @@ struct StreamChange {
         if request["next"]["cancel"].isTrue { return .over(try cancel()) }
         if let name = request["next"]["lead"].text { return try lead(name) }
         let goal = request["replicas"].texts
-        // That is how an agent of contract 1 cancels.
+        // NATS can drop a member that the move is to keep only by cancelling the move.
         if let name = request["next"]["drop"].text, becomes.contains(name) { return .over(try cancel()) }
         guard becomes.allSatisfy(goal.contains) else {
             return .over(.refused("it is being moved to \(becomes.joined(separator: ", ")) already"))

@@ -1,6 +1,5 @@
 /// The streams and the consumers, encoded for the answer to a look. Later looks may use it again.
 struct Listing {
-    let contract: UInt64
     /// The servers that answered.
     let servers: Set<String>
     /// Whether the server beside the agent was about to end.
@@ -12,8 +11,6 @@ struct Listing {
     let groups: JSONValue
     /// Elements of `watched`; nil if the consumers were not asked for.
     let consumers: [JSONValue]?
-    /// Whether a consumer has an unreached member on a server that responds.
-    let missesRunningServer: Bool
     /// The value of `limits`.
     let limits: JSONValue
     /// ``GroupRecovery/procedures``
@@ -28,9 +25,8 @@ struct Listing {
 
     init(
         streams: [GroupKey: StreamGroup], consumers: [WatchedGroup]?, limits: JSONValue, of census: Census,
-        greeting: Greeting, contract: UInt64, taken: Duration
+        greeting: Greeting, taken: Duration
     ) {
-        self.contract = contract
         self.taken = taken
         self.limits = limits
         servers = Set(census.reports.keys)
@@ -38,12 +34,9 @@ struct Listing {
         size = census.size
         isLeaving = greeting.isLeaving
         isWhole = streams.values.allSatisfy(\.isWhole) && consumers?.allSatisfy(\.group.isSettled) != false
-        missesRunningServer = (consumers ?? []).contains { consumer in
-            consumer.group.members.contains { $0.value == nil && census.respondents.contains($0.key) }
-        }
         ownAccounts = Set(streams.lazy.filter { $0.value.group.members[greeting.name] != nil }.map(\.key.account))
         // Always in the same order: the agent reads only the groups that have changed.
-        let ordered = streams.keys.sorted().compactMap { streams[$0]?.value(key: $0, contract: contract) }
+        let ordered = streams.keys.sorted().compactMap { streams[$0]?.value(key: $0, isForAgent: true) }
         groups = .verbatim(JSONValue.array(ordered).encoded)
         self.consumers = consumers?.map { .verbatim($0.value.encoded) }
     }

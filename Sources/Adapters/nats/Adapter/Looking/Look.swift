@@ -18,7 +18,6 @@ struct Look {
     /// The report of the server beside the agent; nil if it has no JetStream, or is about to end.
     private var own: ServerReport? { census.reports[connection.name] }
 
-    /// Agents refuse the keys of a later contract than theirs.
     func value(contract: UInt64) throws(Failure) -> JSONValue {
         let isLeaving = connection.greeting.isLeaving
         guard own != nil || isLeaving || listing.ownAccounts.isEmpty else {
@@ -31,39 +30,24 @@ struct Look {
             ("groups", listing.groups),
             ("drained", isLeaving || own == nil ? true : .absent),
             ("unsafeMoves", census.unsafeMoves(contract: contract)),
-        ]
-        if contract >= 2 { fields += [("cancels", true), ("relays", true)] }
-        if contract >= 3 { fields += rules }
-        if contract >= 5 {
-            fields += [
-                ("showsAll", true), ("remedies", remedies.only(if: contract < 7)), ("batch", .number(ChangeBatch.size)),
-            ]
-            fields.append(("limits", listing.limits))
-        }
-        if contract >= 6 {
+            ("cancels", true), ("relays", true), ("showsAll", true), ("batch", .number(ChangeBatch.size)),
+            ("limits", listing.limits),
             // A server makes a new ID at each start.
-            fields.append(("run", JSONValue.text(connection.greeting.id).only(if: !connection.greeting.id.isEmpty)))
-            if connection.greeting.letsClientsChooseLeaders { fields.append(("takesOver", true)) }
-        }
-        if contract >= 3, let meta {
+            ("run", JSONValue.text(connection.greeting.id).only(if: !connection.greeting.id.isEmpty)),
+        ]
+        fields += rules
+        if connection.greeting.letsClientsChooseLeaders { fields.append(("takesOver", true)) }
+        if let meta {
             let recovery = Recovery(
                 census: census, meta: meta, greeting: connection.greeting, isRemovalUnsafe: isRemovalUnsafe)
-            let procedures = JSONValue.array(listing.procedures + recovery.procedures)
-            fields += [("forgetEach", recovery.forgetEach), ("recovery", procedures.only(if: contract >= 7))]
+            fields += [
+                ("forgetEach", recovery.forgetEach), ("recovery", .array(listing.procedures + recovery.procedures)),
+            ]
         }
         return .object(fields)
     }
 
-    /// What an operator runs for a watched group whose server is gone for good. Agents apply it to any unreached member.
-    private var remedies: JSONValue {
-        let isUnsafe = isRemovalUnsafe || listing.missesRunningServer
-        return .object([
-            (WatchedGroup.consumerKind, isUnsafe ? .absent : .text(Advice.remove(server: "{node}"))),
-            (OfflineStreams.kind, .text(Advice.deleteStream)),
-        ])
-    }
-
-    /// The keys of contract 3.
+    /// The keys that describe the server and its cluster.
     private var rules: [(String, JSONValue)] {
         let nodes = meta.flatMap { $0.group.leader == nil ? nil : $0.group.members.keys.sorted() }
         let watched =

@@ -40,9 +40,9 @@ struct Lookout {
 
     private var now: Duration { servers.host.now }
 
-    /// - Parameter known: the servers that have or had an agent. Only agents with contract 5 tell.
+    /// - Parameter known: the servers that have or had an agent.
     mutating func look(contract: UInt64, isFresh: Bool, known: [String]) throws(Failure) -> JSONValue {
-        if contract >= 5, Set(known) != agents { (agents, listing) = (Set(known), nil) }
+        if Set(known) != agents { (agents, listing) = (Set(known), nil) }
         if isFresh { absentees = [] }
         names.meet(known)
         do throws(Failure) {
@@ -51,16 +51,14 @@ struct Lookout {
                 throw Failure.timeout(
                     "\(connection.name) did not report its JetStream state in time; backing off")
             }
-            let (census, meta, listing) = try survey(through: connection, contract: contract, isFresh: isFresh)
+            let (census, meta, listing) = try survey(through: connection, isFresh: isFresh)
             if let meta, meta.group.leader != nil { metaMembers = meta.group.members.keys.sorted() }
             var look = Look(connection: connection, servers: servers, census: census, listing: listing, meta: meta)
             look.isRemovalUnsafe = limits.isRemovalUnsafe
             look.areQuorumsUnknown = quorums.areUnknown
             look.writeAlarm = writeErrors.alarm(of: connection.name)
-            if contract >= 3 {
-                look.offline = offline.groups(
-                    besides: listing.streams, of: census, meta: meta, servers: servers, isFresh: isFresh)
-            }
+            look.offline = offline.groups(
+                besides: listing.streams, of: census, meta: meta, servers: servers, isFresh: isFresh)
             return try look.value(contract: contract)
         } catch {
             // To ask an overloaded server again makes it worse. The connection stays: a server that is about to end does so
@@ -84,9 +82,9 @@ struct Lookout {
     /// Asks the servers. To list thousands of streams costs them much, so the last listing stands in while it is recent,
     /// the same servers answer a short question, and the followers of the own server's leaders keep up.
     private mutating func survey(
-        through connection: Connection, contract: UInt64, isFresh: Bool
+        through connection: Connection, isFresh: Bool
     ) throws(Failure) -> (Census, meta: WatchedGroup?, Listing) {
-        if let listing, !isFresh, listing.contract == contract, now < listing.end(hasNews: connection.hasNews) {
+        if let listing, !isFresh, now < listing.end(hasNews: connection.hasNews) {
             let census = try ask(.totals, through: connection)
             var meta = WatchedGroup.meta(in: census, own: connection.name, known: metaMembers, names: &names)
             if Set(census.reports.keys) == listing.servers, listing.isLeaving == connection.greeting.isLeaving,
@@ -96,12 +94,12 @@ struct Lookout {
                 return (census, meta, listing)
             }
         }
-        if contract >= 3, consumerCount == nil { _ = try ask(.totals, through: connection) }
-        let listsConsumers = contract >= 3 && consumerCount ?? 0 <= Self.mostConsumers
+        if consumerCount == nil { _ = try ask(.totals, through: connection) }
+        let listsConsumers = consumerCount ?? 0 <= Self.mostConsumers
         let (taken, own) = (now, connection.name)
         listing = nil
         noteMoves(in: connection.takeNotices())
-        var sample = try settledSample(through: connection, contract: contract, listsConsumers, isFresh: isFresh)
+        var sample = try settledSample(through: connection, listsConsumers, isFresh: isFresh)
         let census = sample.census
         arrivals.mark(&sample.streams, by: census, at: taken)
         silences.mark(&sample, at: taken)
@@ -110,27 +108,23 @@ struct Lookout {
         gaps.mark(&streams, by: census, at: taken)
         figures.update(&streams, by: census, isFresh: isFresh, at: taken)
         releaseStuckMoves(in: &streams)
-        if contract >= 3, let report = census.reports[own] {
+        if let report = census.reports[own] {
             writeErrors.update(of: [report], through: connection, at: taken)
             quorums.update(by: census, through: connection, isFresh: isFresh, at: taken)
             for key in streams.keys where quorums[key] != nil { streams[key]?.needs = quorums[key] }
         }
-        let stranded =
-            contract >= 3
-            ? offlineConsumers.groups(of: streams, in: census, own: own, servers: servers, names: &names) : []
+        let stranded = offlineConsumers.groups(of: streams, in: census, own: own, servers: servers, names: &names)
         let replaced = Set(stranded.map(\.consumer))
         let consumers = sample.consumers?.filter { !replaced.contains($0.consumer) }.map { consumer in
             var consumer = consumer
             consumer.needs = consumer.consumer.flatMap { quorums[$0] } ?? consumer.needs
             return consumer
         }
-        let limits =
-            contract >= 5
-            ? limits.mark(&streams, by: census, servers: servers, greeting: connection.greeting, isFresh: isFresh)
-            : .absent
+        let limits = limits.mark(
+            &streams, by: census, servers: servers, greeting: connection.greeting, isFresh: isFresh)
         var listing = Listing(
             streams: streams, consumers: consumers, limits: limits, of: census, greeting: connection.greeting,
-            contract: contract, taken: taken)
+            taken: taken)
         listing.procedures =
             GroupRecovery(census: census, streams: streams, strays: quorums.strays, greeting: connection.greeting)
             .procedures
@@ -142,7 +136,7 @@ struct Lookout {
     /// Lists the groups, and lists them again for a moment while one may only be waiting for data in flight, changing its
     /// leader, or being created or deleted. Servers answer at different moments, so any of these can look like a loss.
     private mutating func settledSample(
-        through connection: Connection, contract: UInt64, _ listsConsumers: Bool, isFresh: Bool
+        through connection: Connection, _ listsConsumers: Bool, isFresh: Bool
     ) throws(Failure) -> Sample {
         let (began, own) = (now, connection.name)
         var followers = followers
@@ -157,8 +151,7 @@ struct Lookout {
                 streams: StreamGroup.all(in: census, own: own, names: &names, ends: followers.ends, leaving: leaving),
                 meta: WatchedGroup.meta(in: census, own: own, known: metaMembers, names: &names),
                 consumers: listsConsumers
-                    ? WatchedGroup.consumers(
-                        in: census, own: own, isForAll: contract >= 5, users: servers.users, names: &names) : nil)
+                    ? WatchedGroup.consumers(in: census, own: own, users: servers.users, names: &names) : nil)
             // However slow a listing is, a fresh poll needs a second one, or no server with a busy stream could stop.
             let end = deadline ?? max(min(now + patience, began + Self.longestWait), isFresh ? now + pause : now)
             followers.mark(&sample, names: &names)

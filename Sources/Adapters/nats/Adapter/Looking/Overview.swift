@@ -16,24 +16,19 @@ struct Overview {
         names.meet(census.reports.keys)
         var streams = StreamGroup.all(in: census, own: own, names: &names)
         // Only a second listing tells a replica that is behind from one to which messages are on their way.
-        let measures = contract >= 4
-        if measures || !streams.values.allSatisfy(\.isWhole) {
-            servers.host.sleep(for: measures ? Self.trafficSpan : .milliseconds(100))
-            let (first, led, span) = (census, streams.filter { $0.value.group.leader != nil }, servers.host.now - start)
-            census = try Census(detail, through: connection)
-            names.meet(census.reports.keys)
-            streams = StreamGroup.all(in: census, own: own, names: &names, ends: streams.mapValues(\.end))
-            for key in led.keys where measures && streams[key]?.group.leader != nil {
-                streams[key]?.traffic = Self.traffic(of: key, from: first, to: census, in: span)
-            }
+        servers.host.sleep(for: Self.trafficSpan)
+        let (first, led, span) = (census, streams.filter { $0.value.group.leader != nil }, servers.host.now - start)
+        census = try Census(detail, through: connection)
+        names.meet(census.reports.keys)
+        streams = StreamGroup.all(in: census, own: own, names: &names, ends: streams.mapValues(\.end))
+        for key in led.keys where streams[key]?.group.leader != nil {
+            streams[key]?.traffic = Self.traffic(of: key, from: first, to: census, in: span)
         }
         guard !census.reports.isEmpty else { throw Failure("no server has JetStream") }
         var limits = Limits()
-        let limited =
-            contract >= 5 ? limits.mark(&streams, by: census, servers: servers, greeting: connection.greeting) : .absent
+        let limited = limits.mark(&streams, by: census, servers: servers, greeting: connection.greeting)
         let meta = WatchedGroup.meta(in: census, own: own, known: [], names: &names)
-        let consumers = WatchedGroup.consumers(
-            in: census, own: own, isForAll: true, users: servers.users, names: &names)
+        let consumers = WatchedGroup.consumers(in: census, own: own, users: servers.users, names: &names)
         var offline = OfflineStreams()
         let watched = consumers + offline.groups(besides: Set(streams.keys), of: census, meta: meta, servers: servers)
         let unseen =
@@ -44,7 +39,7 @@ struct Overview {
         let nodes = census.ordered.map { ($0.name, Self.facts(of: $0, in: census, alarm: errors.alarm(of: $0.name))) }
         value = [
             "node": .text(own), "relays": true, "cluster": JSONValue(census.cluster(of: connection)),
-            "groups": .array(streams.keys.sorted().compactMap { streams[$0]?.value(key: $0, contract: 3) }),
+            "groups": .array(streams.keys.sorted().compactMap { streams[$0]?.value(key: $0, isForAgent: false) }),
             "limits": limited, "unsafeMoves": census.unsafeMoves(contract: contract),
             "watched": .array(((meta.map { [$0] } ?? []) + watched).map(\.value)),
             "unseen": .texts(unseen).only(if: !unseen.isEmpty),

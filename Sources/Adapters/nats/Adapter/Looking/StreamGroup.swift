@@ -103,21 +103,22 @@ struct StreamGroup {
         return group.members.keys.allSatisfy { becomes.contains($0) ? group.isInSync($0) : group.isLost($0) }
     }
 
-    func value(key: GroupKey, contract: UInt64) -> JSONValue {
+    /// - Parameter isForAgent: false in an overview, which omits the keys that only an agent uses.
+    func value(key: GroupKey, isForAgent: Bool) -> JSONValue {
         // The contract has no word for a tag that excludes. NATS refuses such a server, and the next plan avoids it.
         let requires = Set(placement.filter { !$0.hasPrefix("!") }).sorted()
         return .object(
             [("key", .texts(key.parts)), ("wants", .number(wants)), ("bytes", .number(bytes))] + group.fields + [
                 ("becomes", becomes.map(JSONValue.texts) ?? .absent),
                 ("needs", needs.map(JSONValue.number) ?? .absent),
-                ("failed", .texts(incomplete).only(if: contract >= 3 && !incomplete.isEmpty)),
-                ("requires", .texts(requires).only(if: contract >= 3 && !requires.isEmpty)),
-                ("written", written.map(JSONValue.number)?.only(if: contract >= 4) ?? .absent),
-                ("volatile", JSONValue.flag(true).only(if: contract >= 5 && isInMemory)),
+                ("failed", .texts(incomplete).only(if: !incomplete.isEmpty)),
+                ("requires", .texts(requires).only(if: !requires.isEmpty)),
+                ("written", written.map(JSONValue.number)?.only(if: isForAgent) ?? .absent),
+                ("volatile", JSONValue.flag(true).only(if: isForAgent && isInMemory)),
                 ("limits", .texts(limits).only(if: !limits.isEmpty)),
                 ("reserves", reserves.map(JSONValue.number)?.only(if: !limits.isEmpty) ?? .absent),
-                ("stored", stored.map(JSONValue.number)?.only(if: contract >= 7) ?? .absent),
-                ("position", position.map(JSONValue.number)?.only(if: contract >= 8) ?? .absent),
+                ("stored", stored.map(JSONValue.number)?.only(if: isForAgent) ?? .absent),
+                ("position", position.map(JSONValue.number)?.only(if: isForAgent) ?? .absent),
                 ("traffic", traffic.map(JSONValue.number) ?? .absent),
             ])
     }

@@ -39,12 +39,9 @@ struct WatchedGroup {
             handsOver: group.members.count > 1)
     }
 
-    /// The consumers with a replica on the server beside the agent, in order.
-    ///
-    /// - Parameter isForAll: whether those of the other servers count, too.
-    static func consumers(
-        in census: Census, own: String, isForAll: Bool = false, users: UsersFile, names: inout ServerNames
-    ) -> [WatchedGroup] {
+    /// All consumers, in order.
+    static func consumers(in census: Census, own: String, users: UsersFile, names: inout ServerNames) -> [WatchedGroup]
+    {
         var groups: [GroupKey: Group] = [:]
         for report in census.ordered {
             for (key, raft) in report.consumers where raft.leader == report.name || groups[key] == nil {
@@ -54,7 +51,7 @@ struct WatchedGroup {
                 if group.outranks(groups[key]) { groups[key] = group }
             }
         }
-        return groups.filter { isForAll || $0.value.members[own] != nil }.sorted { $0.key < $1.key }.map { key, group in
+        return groups.sorted { $0.key < $1.key }.map { key, group in
             var group = group
             group.depose(own, unlessItReaches: UInt64(group.members.count / 2 + 1))
             let handsOver = group.members.count > 1 && users.accounts[key.account] != nil
