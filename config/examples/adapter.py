@@ -23,13 +23,11 @@ FILE, NODE = pathlib.Path(sys.argv[1]), sys.argv[2]
 Json = dict[str, Any]
 
 
-def look(broker: Json, contract: int) -> Json:
+def look(broker: Json) -> Json:
     for group in broker["groups"]:  # a copy goes on: half of what is missing with every look
         if group["members"].get(NODE):
             group["members"][NODE] //= 2
-    if contract < 3:  # an earlier agent refuses later keys
-        return {"node": NODE, "groups": [without(group, "needs", "requires", "failed", "written") for group in broker["groups"]]}
-    groups = [group if contract >= 4 and group.get("leader") else without(group, "written") for group in broker["groups"]]
+    groups = [group if group.get("leader") else without(group, "written") for group in broker["groups"]]
     return {"node": NODE, "checks": True} | without(broker | broker.get("of", {}).get(NODE, {}), "of", "problems") | {"groups": groups}
 
 
@@ -95,7 +93,7 @@ def answer(broker: Json, request: Json, traffic: dict[str, int]) -> Json:
         case "look" if request.get("overview"):
             return overview(broker, traffic)
         case "look":
-            return look(broker, request.get("contract", 1))
+            return look(broker)
         case "change":
             return change(broker, request)
         case "hand-over":
@@ -107,7 +105,7 @@ def answer(broker: Json, request: Json, traffic: dict[str, int]) -> Json:
 
 for line in sys.stdin:
     request = json.loads(line)
-    traffic = measure_traffic() if request.get("overview") and request.get("contract", 1) >= 4 else {}
+    traffic = measure_traffic() if request.get("overview") else {}
     with open(FILE, "r+") as file:
         fcntl.flock(file, fcntl.LOCK_EX)
         content = json.load(file)

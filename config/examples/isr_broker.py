@@ -87,7 +87,7 @@ def client(topics: Json, arguments: list[str]) -> None:
 # The adapter. This is all that Muster needs.
 
 
-def poll(cluster: Json, node: str, contract: int) -> Json:
+def poll(cluster: Json, node: str) -> Json:
     live = live_nodes(cluster)
     if node not in live:
         return {"failed": f"the broker {node} is not running"}
@@ -98,12 +98,7 @@ def poll(cluster: Json, node: str, contract: int) -> Json:
         }
         for name, topic in cluster["topics"].items()
     ]
-    answer: Json = {"node": node, "groups": groups}
-    if contract >= 2:
-        answer["relays"] = True
-    if contract >= 6:
-        answer["run"] = str(cluster["nodes"][node]["started"])
-    return answer
+    return {"node": node, "groups": groups, "relays": True, "run": str(cluster["nodes"][node]["started"])}
 
 
 def change(cluster: Json, request: Json) -> Json:
@@ -128,7 +123,7 @@ def change(cluster: Json, request: Json) -> Json:
 def adapter(node: str) -> None:
     for request in map(json.loads, sys.stdin):
         with metadata() as cluster:
-            answer = poll(cluster, node, request.get("contract", 1)) if request["do"] == "look" else change(cluster, request)
+            answer = poll(cluster, node) if request["do"] == "look" else change(cluster, request)
         print(json.dumps(answer), flush=True)
 
 

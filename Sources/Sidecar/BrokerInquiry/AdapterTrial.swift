@@ -78,7 +78,6 @@ package struct AdapterTrial: Sendable {
             _ = try look(&looker, Self.line(#"{"contract":\#(AdapterRequest.contract),"do":"look","later":{"a":[1]}}"#))
             return "unknown keys in a request are ignored"
         }
-        trying("earlier-agents") { () throws(Fault) in try lookAsEarlierAgents(&looker) }
         trying("names") { () throws(Fault) in try Self.checkNames(in: first) }
         trying("second-instance") { () throws(Fault) in
             var second = AdapterProgram(command: command)
@@ -139,41 +138,6 @@ package struct AdapterTrial: Sendable {
         } catch {
             return AdapterFinding(.wrong, "overview", error.text)
         }
-    }
-
-    /// The keys of a look and of its groups.
-    private struct Keys: Decodable {
-        var names: Set<String>
-
-        init(from decoder: any Decoder) throws {
-            let container = try decoder.container(keyedBy: AnyKey.self)
-            names = Set(container.allKeys.map(\.stringValue))
-            for key in container.allKeys where key.stringValue == "groups" {
-                for group in try container.decode([Keys].self, forKey: key) { names.formUnion(group.names) }
-            }
-        }
-    }
-
-    private func lookAsEarlierAgents(_ program: inout AdapterProgram) throws(Fault) -> String {
-        let first: Set = [
-            "node", "groups", "drained", "batch", "key", "partition", "wants", "leader", "prefers", "bytes", "becomes",
-            "votes", "members",
-        ]
-        let requests = [
-            (#"{"do":"look"}"#, "without \"contract\"", first),
-            (#"{"contract":2,"do":"look"}"#, "with \"contract\": 2", first.union(["relays", "cancels", "hidden"])),
-        ]
-        for (request, title, known) in requests {
-            let answer = try ask(&program, Self.line(request))
-            _ = try Self.look(in: answer)
-            let unknown = try Self.read(Keys.self, from: answer).names.subtracting(known).sorted()
-            guard unknown.isEmpty else {
-                throw Fault(
-                    "a poll \(title) returns keys that such an agent rejects: \(unknown.joined(separator: ", ")); omit them"
-                )
-            }
-        }
-        return "each gets only the keys that it knows"
     }
 
     private static func checkNames(in look: BrokerLook) throws(Fault) -> String {

@@ -76,9 +76,8 @@ class Adapter:
             self.texts[partition] = self.text(partition)
         heading: Message = {
             "node": self.broker, "rack": f"r{int(self.broker) % 3}", "relays": True, "cancels": True, "throttles": True, "batch": 1000}
-        if request["contract"] >= 5:
-            heading |= {"showsAll": True, "mark": self.mark + 1} | ({"since": self.mark} if is_known else {})
-            self.mark += 1
+        heading |= {"showsAll": True, "mark": self.mark + 1} | ({"since": self.mark} if is_known else {})
+        self.mark += 1
         groups = [self.texts[partition] for partition in sorted(read)] if is_known else self.texts
         return f'{json.dumps(heading)[:-1]},"groups":[{",".join(groups)}]}}'
 

@@ -11,15 +11,12 @@ import Testing
         import fcntl, json, os, sys
         for line in sys.stdin:
             request = json.loads(line)
-            do, contract = request["do"], request.get("contract", 1)
+            do = request["do"]
             group = {"key": ["/", "a"], "wants": 1, "leader": "r1", "bytes": 1, "members": {"r1": 0}, "votes": "none"}
-            answer = {"node": "r1", "groups": [group]}
-            if contract >= 2:
-                answer |= {"relays": True, "cancels": True}
-            if contract >= 3:
-                group["needs"] = 1
-                answer |= {"cluster": "c", "nodes": ["r1"], "forget": "rm {node}", "room": {"capacity": 2, "free": 1}, "checks": True,
-                    "watched": [{"kind": kind, "key": ["k"], "members": {"r1": 0}, "handsOver": True} for kind in ("quorum", "consumer")]}
+            group["needs"] = 1
+            answer = {"node": "r1", "groups": [group], "relays": True, "cancels": True, "checks": True,
+                "cluster": "c", "nodes": ["r1"], "forget": "rm {node}", "room": {"capacity": 2, "free": 1},
+                "watched": [{"kind": kind, "key": ["k"], "members": {"r1": 0}, "handsOver": True} for kind in ("quorum", "consumer")]}
             if request.get("overview"):
                 answer["overview"] = {"nodes": {"r1": {"rack": "a"}}}
             if do != "look":
@@ -52,11 +49,6 @@ import Testing
         ("if 'fresh' in request: answer['node'] = 'r2'", "fresh-look", "is r2 now"),
         ("if 'fresh' in request: answer['cluster'] = 'd'", "fresh-look", "must not change"),
         ("assert 'later' not in request", "unknown-key", "status 1"),
-        (
-            "if do == 'look': answer['relays'] = True", "earlier-agents",
-            "without \"contract\" returns keys that such an agent rejects: relays"
-        ),
-        ("if contract == 2: group['needs'] = 1", "earlier-agents", "rejects: needs"),
         ("if 'nodes' in answer: answer['nodes'] = ['rabbit@r1']", "names", "\"nodes\" lacks r1"),
         ("if 'forget' in answer: answer['forget'] = 'rm'", "names", "has no {node}"),
         ("group['leader'] = '1'", "names", "no leader"),

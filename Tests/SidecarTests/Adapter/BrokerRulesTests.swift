@@ -5,7 +5,7 @@ import Testing
 
 @testable import Sidecar
 
-/// The keys of contract 3, from the adapter's text to the node's look.
+/// The broker's own rules, from the adapter's text to the node's look.
 @Suite(.realTime) struct BrokerRulesTests {
     private static func answer(_ keys: String, group: String = "") -> String {
         #"{"node":"1",\#(keys),"groups":[{"key":["a"],"wants":2,"members":{"1":0,"2":0}\#(group)}]}"#
