@@ -1,4 +1,3 @@
-import Foundation
 import Placement
 
 /// The JSON form of a `ClusterFile`.
@@ -23,20 +22,6 @@ struct ClusterDocument: Decodable {
             all.append(("partitions[\(index)].constraints", partition.rules))
         }
         return all
-    }
-
-    /// Reads a text.
-    ///
-    /// - Throws: `ClusterFileError` with the first thing that is wrong.
-    init(parsing data: Data, file: String) throws(ClusterFileError) {
-        // If this fails, the decoder reads the whole text: only then does it know the place of the error.
-        if let plain = PlainPartitions(data), let document = try? JSONText.decode(plain.rest, file: file) as Self {
-            self = document
-            var others = partitions.makeIterator()
-            partitions = plain.partitions.compactMap { $0.map(PartitionDocument.init) ?? others.next() }
-        } else {
-            self = try JSONText.decode(data, file: file)
-        }
     }
 
     init(from decoder: any Decoder) throws {
@@ -134,9 +119,6 @@ struct PartitionDocument: Decodable {
     var rules: [PlacementRule]
 
     static let replicationFactors = 1...Int(Int16.max)
-
-    /// A partition without constraints.
-    init(_ partition: Partition) { (self.partition, rules) = (partition, []) }
 
     init(from decoder: any Decoder) throws {
         let fields = try Fields(

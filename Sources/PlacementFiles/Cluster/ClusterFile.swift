@@ -78,7 +78,7 @@ package struct ClusterFile: Hashable, Sendable {
     /// - Throws: `ClusterFileError` about the first error.
     /// - Complexity: O(size).
     package init(parsing data: Data, file: String) throws(ClusterFileError) {
-        let document = try ClusterDocument(parsing: data, file: file)
+        let document: ClusterDocument = try JSONText.decode(data, file: file)
         let rules = document.rules
         self.init(
             nodes: document.nodes.map(\.node), partitions: document.partitions.map(\.partition),
