@@ -108,7 +108,7 @@ let package = Package(
         // Files and child processes, with errors that say what failed.
         target("SystemCalls", ["CProcess"]),
         // Clusters and plans in files: Muster's JSON and Kafka's formats.
-        target("PlacementFiles", ["Placement", "InputDiagnostics", "CSodium"]),
+        target("PlacementFiles", ["Placement", "InputDiagnostics", "SystemCalls", "CSodium"]),
         core(
             "Simulator",
             [
@@ -123,7 +123,9 @@ let package = Package(
                 logging, metrics, lifecycle,
             ]),
         // Reads configuration files and the answers of brokers. It does not use the network, so that it can be fuzzed.
-        target("SidecarConfiguration", ["MusterAPI", "Cluster", "Placement", "SWIM", "InputDiagnostics", yams]),
+        target(
+            "SidecarConfiguration",
+            ["MusterAPI", "Cluster", "Placement", "SWIM", "InputDiagnostics", "SystemCalls", yams]),
         target("MusterAPI"),
         target("MusterClient", ["MusterAPI", "SystemCalls", nioCore, nioHTTP1, nioPosix, nioSSL]),
         // The broker that comes with Muster. Its replicas are directories.

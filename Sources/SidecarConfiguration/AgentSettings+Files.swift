@@ -1,10 +1,11 @@
 import Foundation
 import Glibc
 import InputDiagnostics
+import SystemCalls
 
 extension AgentSettings {
     /// The most bytes that a file may have: enough for a hundred thousand topics with their constraints.
-    private static let fileLimit = 16 << 20
+    private static let fileLimit: UInt64 = 16 << 20
 
     /// Reads a configuration file, and the file with topics if it names one.
     ///
@@ -23,16 +24,14 @@ extension AgentSettings {
 
     /// Reads a file that `origin` names.
     package static func read(_ path: String, for origin: ConfigurationOrigin) throws(ConfigurationError) -> String {
-        func failure(to operation: String, _ reason: String) -> ConfigurationError {
-            ConfigurationError(origin, "cannot \(operation) \(path): \(reason)")
+        let saved: [UInt8]
+        do throws(FileError) {
+            saved = try Files.read(path, limit: fileLimit)
+        } catch {
+            let reason = error.code == EFBIG ? "it is larger than \(fileLimit >> 20) MiB" : error.reason
+            throw ConfigurationError(origin, "cannot \(error.operation) \(path): \(reason)")
         }
-        guard let file = fopen(path, "re") else { throw failure(to: "open", String(cString: strerror(errno))) }
-        defer { fclose(file) }
-        var data = Data(count: fileLimit + 1)
-        let count = data.withUnsafeMutableBytes { fread($0.baseAddress, 1, $0.count, file) }
-        guard ferror(file) == 0 else { throw failure(to: "read", String(cString: strerror(errno))) }
-        guard count <= fileLimit else { throw failure(to: "read", "it is larger than \(fileLimit >> 20) MiB") }
-        let bytes = MarkedText.utf8(data.prefix(count))
+        let bytes = MarkedText.utf8(Data(saved))
         guard let text = String(data: bytes, encoding: .utf8) else {
             let place = TextPosition(invalidUTF8In: bytes)
             throw ConfigurationError(

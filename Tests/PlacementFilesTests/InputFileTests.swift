@@ -44,7 +44,7 @@ import Testing
             #expect(refusal(url.path) == "\(url.path): is larger than 1024 MiB")
         }
         #expect(refusal("/") == "/: is a directory" && refusal("") == "'': is not the name of a file")
-        #expect(refusal("/nowhere/at/all") == "/nowhere/at/all: cannot be read")
+        #expect(refusal("/nowhere/at/all") == "/nowhere/at/all: cannot be read: No such file or directory")
     }
 
     @Test func theMarkOfUTF8IsNoContent() throws {

@@ -1,5 +1,6 @@
 package import Foundation
 import InputDiagnostics
+import SystemCalls
 
 /// The content of a file, or of standard input.
 package struct InputFile: Sendable {
@@ -12,35 +13,24 @@ package struct InputFile: Sendable {
     ///
     /// - Parameters:
     ///   - path: the file; `-` for standard input.
-    ///   - limit: the most bytes it may have. At most one byte more is read, and nothing of a regular file that is too
-    ///     large.
+    ///   - limit: the most bytes it may have. Nothing is read of a regular file that is too large.
     /// - Throws: `ClusterFileError` if the file is too large or cannot be read.
     package init(_ path: String, limit: Int = ClusterFile.sizeLimit) throws(ClusterFileError) {
         let name = path == "-" ? "standard input" : path
         if path.isEmpty { throw ClusterFileError(file: "''", message: "is not the name of a file") }
-        let data: Data
-        do {
+        let bytes: [UInt8]
+        do throws(FileError) {
             let file =
-                path == "-" ? FileHandle.standardInput : try FileHandle(forReadingFrom: URL(fileURLWithPath: path))
-            // The end of a directory would be a very large number.
-            var status = stat()
-            if fstat(file.fileDescriptor, &status) == 0, status.st_mode & S_IFMT == S_IFDIR {
-                throw ClusterFileError(file: name, message: "is a directory")
-            }
-            // The size of a regular file is known before it is read. A pipe cannot be searched for its end, and the end
-            // of a device says nothing.
-            if let start = try? file.offset(), let end = try? file.seekToEnd() {
-                guard end <= start + UInt64(limit) else { throw Self.tooLarge(name, limit) }
-                try file.seek(toOffset: start)
-            }
-            data = try file.read(upToCount: limit + 1) ?? Data()
-        } catch let error as ClusterFileError {
-            throw error
+                try path == "-" ? OpenFile(duplicating: STDIN_FILENO, name: name) : OpenFile(path, flags: O_RDONLY)
+            bytes = try Files.read(file, limit: UInt64(limit))
         } catch {
-            throw ClusterFileError(file: name, message: "cannot be read")
+            switch error.code {
+            case EFBIG: throw ClusterFileError(file: name, message: "is larger than \(limit >> 20) MiB")
+            case EISDIR: throw ClusterFileError(file: name, message: "is a directory")
+            default: throw ClusterFileError(file: name, message: "cannot be read: \(error.reason)")
+            }
         }
-        guard data.count <= limit else { throw Self.tooLarge(name, limit) }
-        (self.name, self.data) = (name, MarkedText.utf8(data))
+        (self.name, self.data) = (name, MarkedText.utf8(Data(bytes)))
     }
 
     /// The content as text.
@@ -51,9 +41,5 @@ package struct InputFile: Sendable {
         throw ClusterFileError(
             file: file, place: TextPosition(invalidUTF8In: data).map { "\($0)" } ?? "",
             message: "is not UTF-8 text; save it as UTF-8, in a spreadsheet as 'CSV UTF-8'")
-    }
-
-    private static func tooLarge(_ name: String, _ limit: Int) -> ClusterFileError {
-        ClusterFileError(file: name, message: "is larger than \(limit >> 20) MiB")
     }
 }

@@ -4,10 +4,14 @@ package import Glibc
 package enum Files {
     /// Reads a file, or a pipe until its end. Throws `EFBIG` if there are more than `limit` bytes.
     package static func read(_ path: String, limit: UInt64 = 16 << 20) throws(FileError) -> [UInt8] {
-        let file = try OpenFile(path, flags: O_RDONLY)
+        try read(OpenFile(path, flags: O_RDONLY), limit: limit)
+    }
+
+    /// The same for an open file, from its present position.
+    package static func read(_ file: borrowing OpenFile, limit: UInt64) throws(FileError) -> [UInt8] {
         // A pipe has no size. Nothing is read from a file that is too large.
         guard try file.size() <= limit, let bytes = try file.readToEnd(limit: Int(clamping: limit)) else {
-            throw FileError("read", path, code: EFBIG)
+            throw FileError("read", file.path, code: EFBIG)
         }
         return bytes
     }

@@ -13,6 +13,14 @@ package struct OpenFile: ~Copyable {
         self.path = path
     }
 
+    /// A second descriptor for an open one, such as standard input.
+    package init(duplicating original: Int32, name: String) throws(FileError) {
+        let opened = fcntl(original, F_DUPFD_CLOEXEC, 0)
+        guard opened >= 0 else { throw FileError("open", name) }
+        descriptor = opened
+        path = name
+    }
+
     deinit { close(descriptor) }
 
     /// The file's size in bytes.
