@@ -3,8 +3,16 @@ package import Foundation
 /// Decodes files with a byte-order mark, files in UTF-16, and text that was copied from a web page with the fences of a
 /// code block.
 package enum MarkedText {
-    /// The text in UTF-8, without its byte-order mark and without the fences of a code block.
-    package static func utf8(_ data: Data) -> Data { unfenced(unmarked(data)) }
+    /// What is wrong with a file for which ``utf8(_:)`` returns nil.
+    package static let unmarkedUTF16 = "looks like UTF-16 without a byte-order mark"
+
+    /// The text in UTF-8, without its byte-order mark and without the fences of a code block. Nil if it begins as UTF-16
+    /// without a mark does: its zero bytes are valid UTF-8, so a parser's error would not name the cause.
+    package static func utf8(_ data: Data) -> Data? {
+        let zeros: [Bool] = data.prefix(4).map { $0 == 0 }
+        guard zeros != [false, true, false, true], zeros != [true, false, true, false] else { return nil }
+        return unfenced(unmarked(data))
+    }
 
     /// The text without the lines that begin and end a code block in Markdown: "```json" and "```". They are replaced
     /// by spaces, so that every other line keeps its number.
@@ -30,24 +38,14 @@ package enum MarkedText {
         [UInt8(ascii: " "), UInt8(ascii: "\t"), UInt8(ascii: "\r"), UInt8(ascii: "\n")].contains(byte)
     }
 
-    /// The text in UTF-8, without its byte-order mark. Data stays unchanged if it contradicts its mark. Data without a
-    /// mark is read as UTF-16 only if it begins with two ASCII characters that have a zero byte each.
+    /// The text in UTF-8, without its byte-order mark. Data stays unchanged if it contradicts its mark.
     ///
     /// Windows PowerShell writes UTF-16 with `>`, and some editors and spreadsheets mark UTF-8.
     private static func unmarked(_ data: Data) -> Data {
         if data.starts(with: [0xEF, 0xBB, 0xBF]) { return data.dropFirst(3) }
-        let isMarked = data.starts(with: [0xFF, 0xFE]) || data.starts(with: [0xFE, 0xFF])
-        let zeros = data.prefix(4).map { $0 == 0 }
-        let isLittleEndian = isMarked ? data.first == 0xFF : zeros == [false, true, false, true]
-        guard isMarked || isLittleEndian || zeros == [true, false, true, false], data.count.isMultiple(of: 2) else {
+        guard data.starts(with: [0xFF, 0xFE]) || data.starts(with: [0xFE, 0xFF]), data.count.isMultiple(of: 2) else {
             return data
         }
-        let units = data.withUnsafeBytes { bytes in
-            stride(from: isMarked ? 2 : 0, to: bytes.count, by: 2).map { offset in
-                let unit = bytes.loadUnaligned(fromByteOffset: offset, as: UInt16.self)
-                return isLittleEndian ? UInt16(littleEndian: unit) : UInt16(bigEndian: unit)
-            }
-        }
-        return String(validating: units, as: UTF16.self).map { Data($0.utf8) } ?? data
+        return String(data: data, encoding: .utf16).map { Data($0.utf8) } ?? data
     }
 }

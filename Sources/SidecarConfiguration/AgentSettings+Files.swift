@@ -31,7 +31,11 @@ extension AgentSettings {
             let reason = error.code == EFBIG ? "it is larger than \(fileLimit >> 20) MiB" : error.reason
             throw ConfigurationError(origin, "cannot \(error.operation) \(path): \(reason)")
         }
-        let bytes = MarkedText.utf8(Data(saved))
+        guard let bytes = MarkedText.utf8(Data(saved)) else {
+            throw ConfigurationError(
+                .file(path, line: 1, column: 1), "this \(MarkedText.unmarkedUTF16)",
+                expected: "a file that is saved as UTF-8")
+        }
         guard let text = String(data: bytes, encoding: .utf8) else {
             let place = TextPosition(invalidUTF8In: bytes)
             throw ConfigurationError(

@@ -9,9 +9,10 @@ import Testing
         let plain = Data(Self.text.utf8)
         let little = try #require(Self.text.data(using: .utf16LittleEndian))
         let big = try #require(Self.text.data(using: .utf16BigEndian))
-        for saved in [plain, [0xEF, 0xBB, 0xBF] + plain, [0xFF, 0xFE] + little, [0xFE, 0xFF] + big, little, big] {
+        for saved in [plain, [0xEF, 0xBB, 0xBF] + plain, [0xFF, 0xFE] + little, [0xFE, 0xFF] + big] {
             #expect(MarkedText.utf8(saved) == plain)
         }
+        #expect(MarkedText.utf8(little) == nil && MarkedText.utf8(big) == nil)
         #expect(MarkedText.utf8(Data()) == Data() && MarkedText.utf8(Data([0, 0x61, 0])) == Data([0, 0x61, 0]))
     }
 
@@ -22,12 +23,12 @@ import Testing
         ("```", "   "),
     ])
     func theFencesOfACodeBlockAreNoText(text: String, content: String) {
-        #expect(String(decoding: MarkedText.utf8(Data(text.utf8)), as: UTF8.self) == content)
+        #expect(MarkedText.utf8(Data(text.utf8)) == Data(content.utf8))
     }
 
     /// Half a character, and half of a surrogate pair.
     @Test(arguments: [[0xFF, 0xFE, 0x61], [0xFF, 0xFE, 0x3D, 0xD8]] as [[UInt8]])
     func whatIsNotWhatItsMarkSaysStays(bytes: [UInt8]) {
-        #expect(String(data: MarkedText.utf8(Data(bytes)), encoding: .utf8) == nil)
+        #expect(MarkedText.utf8(Data(bytes)) == Data(bytes))
     }
 }

@@ -31,6 +31,8 @@ import Testing
         try withFile { url in
             try (Data([0xFF, 0xFE]) + "b1 r1\r\nb2 Süd\r\n".data(using: .utf16LittleEndian)!).write(to: url)
             #expect(try InputFile(url.path).text() == "b1 r1\r\nb2 Süd\r\n")
+            try "b1 r1\r\n".data(using: .utf16LittleEndian)!.write(to: url)
+            #expect(refusal(url.path) == "\(url.path): looks like UTF-16 without a byte-order mark; save it as UTF-8")
         }
     }
 

@@ -38,6 +38,9 @@ import Testing
         #expect(try read(Data(text.utf8)).cluster.topics.count == 1)
         let latin = try #require(text.data(using: .isoLatin1))
         #expect(refusal(latin) == "t.yaml:2:4: this is not UTF-8 text; expected a file that is saved as UTF-8")
+        let wide = try #require(text.data(using: .utf16LittleEndian))
+        #expect(try read([0xFF, 0xFE] + wide).cluster.topics.count == 1)
+        #expect(refusal(wide).hasPrefix("t.yaml:1:1: this looks like UTF-16 without a byte-order mark; expected"))
     }
 
     /// Whatever text a message quotes, it fits on a screen and cannot control the terminal.

@@ -30,7 +30,10 @@ package struct InputFile: Sendable {
             default: throw ClusterFileError(file: name, message: "cannot be read: \(error.reason)")
             }
         }
-        (self.name, self.data) = (name, MarkedText.utf8(Data(bytes)))
+        guard let data = MarkedText.utf8(Data(bytes)) else {
+            throw ClusterFileError(file: name, message: "\(MarkedText.unmarkedUTF16); save it as UTF-8")
+        }
+        (self.name, self.data) = (name, data)
     }
 
     /// The content as text.
