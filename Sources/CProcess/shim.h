@@ -19,6 +19,10 @@ extern int muster_spawn_close_from(void *actions, int from) __asm__("posix_spawn
 /// `res_search(3)`, in the C library since glibc 2.34. It completes short names as `resolv.conf` says.
 extern int muster_res_search(const char *name, int space, int type, unsigned char *answer, int size) __asm__("res_search");
 
+/// `dn_expand(3)`, in the C library since glibc 2.34. Returns the size of the compressed name at `start`, or -1 if it is damaged.
+extern int muster_dn_expand(const unsigned char *message, const unsigned char *end, const unsigned char *start, char *name, int size)
+    __asm__("dn_expand");
+
 extern int muster_prctl(int option, ...) __asm__("prctl");
 
 /// Whether this process adopts the orphans among its descendants: `PR_GET_CHILD_SUBREAPER` of `prctl(2)`. Swift cannot call `prctl` itself,

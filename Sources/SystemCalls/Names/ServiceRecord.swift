@@ -72,29 +72,14 @@ private struct NameReader {
 
     /// Reads a name. Its last part may be a pointer to an earlier place in the message.
     mutating func name() -> String? {
-        var labels: [String] = []
-        var place = position
-        var end: Int?
-        // A pointer may lead to itself. No valid name has more labels than this.
-        for _ in 0..<128 {
-            guard place < message.count else { return nil }
-            let length = Int(message[place])
-            switch length {
-            case 0:
-                position = end ?? place + 1
-                return labels.joined(separator: ".")
-            case 1..<64:
-                guard place + 1 + length <= message.count else { return nil }
-                labels.append(String(decoding: message[(place + 1)...(place + length)], as: UTF8.self))
-                place += 1 + length
-            case 192...:
-                guard place + 1 < message.count else { return nil }
-                end = end ?? place + 2
-                place = (length & 0x3F) << 8 | Int(message[place + 1])
-            default:
-                return nil
-            }
+        guard position < message.count else { return nil }
+        var name = [CChar](repeating: 0, count: 1025)
+        let size = message.withUnsafeBufferPointer { bytes in
+            let start = bytes.baseAddress!
+            return muster_dn_expand(start, start + bytes.count, start + position, &name, 1025)
         }
-        return nil
+        guard size >= 0 else { return nil }
+        position += Int(size)
+        return String(decoding: name.prefix { $0 != 0 }.map(UInt8.init(bitPattern:)), as: UTF8.self)
     }
 }
