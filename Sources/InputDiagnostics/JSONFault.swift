@@ -1,10 +1,10 @@
 package import Foundation
 
-/// Where data stops being valid JSON, and why.
+/// Where data stops being valid JSON, or the value that a decoder expects, and why.
 ///
 /// Foundation's decoder does not name the place, but its other parser does.
 package struct JSONFault {
-    /// The line and the column, both from 1; the column counts bytes.
+    /// The line and the column, both from 1; the column counts bytes. Or the path of a value, which is empty for the whole text.
     package var place: String
     /// What is wrong there.
     package var problem: String
@@ -26,6 +26,41 @@ package struct JSONFault {
         while text.last == "." { text.removeLast() }
         place = "\(TextPosition(offset: offset, in: data))"
         problem = "not JSON: " + text.prefix(1).lowercased() + text.dropFirst()
+    }
+
+    /// Describes a decoder's error.
+    ///
+    /// - Parameter naming: how the format's documentation refers to a key, such as `the field 'id'`.
+    package init(_ error: DecodingError, in data: Data, naming: (String) -> String) {
+        switch error {
+        case .typeMismatch(let type, let context):
+            let found = context.debugDescription.contains("a string") ? "a string" : "something else"
+            self.init(place: Self.path(context.codingPath), problem: "expected \(Self.name(of: type)), found \(found)")
+        case .valueNotFound(let type, let context):
+            self.init(place: Self.path(context.codingPath), problem: "expected \(Self.name(of: type)), found null")
+        case .keyNotFound(let key, let context):
+            self.init(place: Self.path(context.codingPath), problem: "\(naming(key.stringValue)) is missing")
+        case .dataCorrupted where data.isEmpty: self.init(place: "", problem: "is empty")
+        case .dataCorrupted(let context):
+            let syntax = context.codingPath.isEmpty ? JSONFault(in: data) : nil
+            self.init(
+                place: syntax?.place ?? Self.path(context.codingPath),
+                problem: syntax?.problem ?? context.debugDescription)
+        @unknown default: self.init(place: "", problem: "\(error)")
+        }
+    }
+
+    private init(place: String, problem: String) { (self.place, self.problem) = (place, problem) }
+
+    private static func name(of type: any Any.Type) -> String {
+        switch type {
+        case is String.Type: "a string"
+        case is Bool.Type: "true or false"
+        case is Double.Type: "a number"
+        case is any UnsignedInteger.Type: "an integer of 0 or more"
+        case is any BinaryInteger.Type: "an integer"
+        default: "\(type)".hasPrefix("Array") ? "an array" : "an object"
+        }
     }
 
     /// A path of keys in the usual notation: `partitions[17].replicas[2]`. Empty for the whole text.

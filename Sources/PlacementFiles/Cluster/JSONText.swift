@@ -13,7 +13,8 @@ enum JSONText {
                 throw ClusterFileError(file: file, place: "\(place)", message: "is not UTF-8 text")
             }
             guard let error = error as? DecodingError else { throw ClusterFileError(file: file, message: "\(error)") }
-            throw describe(error, in: data, file: file).withLine(in: data)
+            let fault = JSONFault(error, in: data) { "the field '\($0)'" }
+            throw ClusterFileError(file: file, place: fault.place, message: fault.problem).withLine(in: data)
         }
         let keys = JSONKeys(data)
         if let offset = keys.looseComma {
@@ -44,46 +45,4 @@ enum JSONText {
 
     /// The line and the column of an offset.
     static func place(_ offset: Int, in data: Data) -> String { "\(TextPosition(offset: offset, in: data))" }
-
-    private static func describe(_ error: DecodingError, in data: Data, file: String) -> ClusterFileError {
-        switch error {
-        case .typeMismatch(let type, let context):
-            ClusterFileError(
-                file: file, place: JSONFault.path(context.codingPath),
-                message: "expected \(name(of: type)), found "
-                    + (context.debugDescription.contains("a string") ? "a string" : "something else"))
-        case .valueNotFound(let type, let context):
-            ClusterFileError(
-                file: file, place: JSONFault.path(context.codingPath), message: "expected \(name(of: type)), found null"
-            )
-        case .keyNotFound(let key, let context):
-            ClusterFileError(
-                file: file, place: JSONFault.path(context.codingPath),
-                message: "the field '\(key.stringValue)' is missing")
-        case .dataCorrupted(let context):
-            if data.isEmpty {
-                ClusterFileError(file: file, message: "is empty")
-            } else if context.codingPath.isEmpty, let fault = JSONFault(in: data) {
-                ClusterFileError(file: file, place: fault.place, message: fault.problem)
-            } else {
-                ClusterFileError(
-                    file: file, place: JSONFault.path(context.codingPath), message: context.debugDescription)
-            }
-        @unknown default:
-            ClusterFileError(file: file, message: "\(error)")
-        }
-    }
-
-    private static func name(of type: Any.Type) -> String {
-        switch type {
-        case is String.Type: "a string"
-        case is Double.Type: "a number"
-        case is Int.Type: "an integer"
-        case is UInt64.Type: "an integer of 0 or more"
-        case is [Any].Type: "an array"
-        default:
-            String(describing: type).contains("Dictionary")
-                ? "an object" : String(describing: type).contains("Array") ? "an array" : "another type"
-        }
-    }
 }
