@@ -98,36 +98,37 @@ let package = Package(
         .target(name: "CPages", exclude: ["Web"]),
 
         // Pure: no I/O, no clock, no Foundation, no async, no system randomness (PurityTests enforces it).
-        core("SWIM", ["CPrefetch", heap]),
+        core("MusterText"),
+        core("SWIM", ["MusterText", "CPrefetch", heap]),
         core("Placement"),
-        core("Cluster", ["SWIM", "Placement", "CPrefetch"]),
+        core("Cluster", ["SWIM", "Placement", "MusterText", "CPrefetch"]),
 
-        core("PacketSecurity", ["CSodium", "SystemCalls"]),
+        core("PacketSecurity", ["MusterText", "CSodium", "SystemCalls"]),
         // Finds errors in texts that people have written, and suggests what they probably meant.
-        target("InputDiagnostics", [yams]),
+        target("InputDiagnostics", ["MusterText", yams]),
         // Files and child processes, with errors that say what failed.
-        target("SystemCalls", ["CProcess"]),
+        target("SystemCalls", ["MusterText", "CProcess"]),
         // Clusters and plans in files: Muster's JSON and Kafka's formats.
-        target("PlacementFiles", ["Placement", "InputDiagnostics", "SystemCalls", "CSodium"]),
+        target("PlacementFiles", ["Placement", "InputDiagnostics", "MusterText", "SystemCalls", "CSodium"]),
         core(
             "Simulator",
             [
                 "Cluster", "SWIM", "Placement", "PacketSecurity", "InputDiagnostics", "CPrefetch", "CPages", containers,
-                yams,
+                "MusterText", yams,
             ]),
         target(
             "Muster",
             [
                 "Cluster", "SWIM", "Placement", "PacketSecurity", "SidecarConfiguration", "SystemCalls", nioCore,
-                "MusterAPI", nioPosix,
+                "MusterAPI", "MusterText", nioPosix,
                 logging, metrics, lifecycle,
             ]),
         // Reads configuration files and the answers of brokers. It does not use the network, so that it can be fuzzed.
         target(
             "SidecarConfiguration",
-            ["MusterAPI", "Cluster", "Placement", "SWIM", "InputDiagnostics", "SystemCalls", yams]),
-        target("MusterAPI"),
-        target("MusterClient", ["MusterAPI", "SystemCalls", nioCore, nioHTTP1, nioPosix, nioSSL]),
+            ["MusterAPI", "Cluster", "Placement", "SWIM", "InputDiagnostics", "MusterText", "SystemCalls", yams]),
+        target("MusterAPI", ["MusterText"]),
+        target("MusterClient", ["MusterAPI", "MusterText", "SystemCalls", nioCore, nioHTTP1, nioPosix, nioSSL]),
         // The broker that comes with Muster. Its replicas are directories.
         target(
             "DirectoryBroker",
@@ -139,7 +140,7 @@ let package = Package(
             "Sidecar",
             [
                 "DirectoryBroker", "SidecarConfiguration", "Muster", "MusterAPI", "Cluster", "SWIM", "Placement",
-                "PacketSecurity", "SystemCalls", "InputDiagnostics", "CPages",
+                "PacketSecurity", "SystemCalls", "InputDiagnostics", "MusterText", "CPages",
                 hummingbird, hummingbirdTLS, nioCore, nioSSL, logging, metrics, lifecycle, unixSignals,
             ], exclude: ["Page"]),
         // Runs agents as child processes on one host, for the demonstration, the benchmarks and the system tests.
@@ -149,7 +150,7 @@ let package = Package(
             [
                 "Sidecar", "SidecarConfiguration", "DirectoryBroker", "Muster", "LocalCluster", "MusterClient",
                 "MusterAPI", "PacketSecurity", "Placement", "PlacementFiles", "SystemCalls", "Simulator", "Cluster",
-                "InputDiagnostics", "CLocaleData", "CPages", argumentParser, logging, unixSignals,
+                "InputDiagnostics", "MusterText", "CLocaleData", "CPages", argumentParser, logging, unixSignals,
             ]),
         // Makes the released program 34 MB smaller. Only for this program: other programs may need what it leaves out.
         .target(name: "CLocaleData"),

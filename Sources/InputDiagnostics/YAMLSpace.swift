@@ -1,3 +1,5 @@
+import MusterText
+
 /// A special space that YAML reads as a letter. Text that was copied from web pages and word processors may contain it.
 /// `name: n1` is then one word, or a line belongs to another section.
 package struct YAMLSpace: Hashable, Sendable {
@@ -21,7 +23,7 @@ package struct YAMLSpace: Hashable, Sendable {
             guard let (column, space) = scanner.look(at: Array(line.unicodeScalars)) else { continue }
             self.line = index + 1
             self.column = column + 1
-            name = "\(Self.name(space) ?? "") (U+\(Self.hexadecimal(space)))"
+            name = "\(Self.name(space) ?? "") (U+\(Hexadecimal.text(UInt64(space.value), digits: 4).uppercased()))"
             return
         }
         return nil
@@ -34,11 +36,6 @@ package struct YAMLSpace: Hashable, Sendable {
         case 0x1680, 0x2000...0x200A, 0x205F, 0x3000: "an unusual space"
         default: nil
         }
-    }
-
-    private static func hexadecimal(_ scalar: Unicode.Scalar) -> String {
-        let digits = String(scalar.value, radix: 16, uppercase: true)
-        return String(repeating: "0", count: max(0, 4 - digits.count)) + digits
     }
 
     /// Reads a text line by line.

@@ -1,3 +1,4 @@
+import MusterText
 package import Yams
 
 /// Parses a YAML document, and resolves its aliases and its merge keys, `<<`.

@@ -1,3 +1,5 @@
+import MusterText
+
 /// An operation (directive) on the cluster, as one JSON object:
 ///
 /// ```json
@@ -75,25 +77,16 @@ public struct DirectiveRequest: Hashable, Sendable {
 }
 
 extension DirectiveRequest: Codable {
-    private struct Key: CodingKey {
-        var stringValue: String
-        var intValue: Int? { nil }
-
-        init(_ name: String) { stringValue = name }
-        init(stringValue: String) { self.stringValue = stringValue }
-        init?(intValue: Int) { nil }
-    }
-
     /// Reads a request.
     ///
     /// - Throws: a `DecodingError` whose description names the wrong field and what is expected.
     public init(from decoder: any Decoder) throws {
-        let container = try decoder.container(keyedBy: Key.self)
+        let container = try decoder.container(keyedBy: AnyKey.self)
         func wrong(_ text: String) -> DecodingError {
             .dataCorrupted(.init(codingPath: container.codingPath, debugDescription: text))
         }
         let actions = Action.allCases.map(\.rawValue).joined(separator: ", ")
-        guard let word = try? container.decode(String.self, forKey: Key("action")) else {
+        guard let word = try? container.decode(String.self, forKey: AnyKey("action")) else {
             throw wrong("\"action\" is missing; expected one of \(actions)")
         }
         guard let action = Action(rawValue: word) else {
@@ -105,39 +98,40 @@ extension DirectiveRequest: Codable {
             throw wrong("\(word) has no field \"\(key)\"; it takes \(list)")
         }
         func text(_ name: String) throws -> String? {
-            guard container.contains(Key(name)) else { return nil }
-            guard let text = try? container.decode(String.self, forKey: Key(name)) else {
+            guard container.contains(AnyKey(name)) else { return nil }
+            guard let text = try? container.decode(String.self, forKey: AnyKey(name)) else {
                 throw wrong("\"\(name)\" must be a string")
             }
             return text
         }
         self.init(action, node: try text("node"), successor: try text("successor"), partition: try text("partition"))
-        if container.contains(Key("seconds")) {
-            guard let number = try? container.decode(Double.self, forKey: Key("seconds")), number.isFinite, number >= 0
+        if container.contains(AnyKey("seconds")) {
+            guard let number = try? container.decode(Double.self, forKey: AnyKey("seconds")), number.isFinite,
+                number >= 0
             else {
                 throw wrong("\"seconds\" must be a number of 0 or more")
             }
             seconds = number
         }
-        if container.contains(Key("force")) {
-            guard let word = try? container.decode(Bool.self, forKey: Key("force")) else {
+        if container.contains(AnyKey("force")) {
+            guard let word = try? container.decode(Bool.self, forKey: AnyKey("force")) else {
                 throw wrong("\"force\" must be true or false")
             }
             force = word
         }
-        for (name, isRequired) in action.fields where isRequired && !container.contains(Key(name)) {
+        for (name, isRequired) in action.fields where isRequired && !container.contains(AnyKey(name)) {
             throw wrong("\(word) needs \"\(name)\"")
         }
     }
 
     /// Writes the fields that are set.
     public func encode(to encoder: any Encoder) throws {
-        var container = encoder.container(keyedBy: Key.self)
-        try container.encode(action, forKey: Key("action"))
-        try container.encodeIfPresent(node, forKey: Key("node"))
-        try container.encodeIfPresent(successor, forKey: Key("successor"))
-        try container.encodeIfPresent(seconds, forKey: Key("seconds"))
-        try container.encodeIfPresent(partition, forKey: Key("partition"))
-        try container.encodeIfPresent(force, forKey: Key("force"))
+        var container = encoder.container(keyedBy: AnyKey.self)
+        try container.encode(action, forKey: AnyKey("action"))
+        try container.encodeIfPresent(node, forKey: AnyKey("node"))
+        try container.encodeIfPresent(successor, forKey: AnyKey("successor"))
+        try container.encodeIfPresent(seconds, forKey: AnyKey("seconds"))
+        try container.encodeIfPresent(partition, forKey: AnyKey("partition"))
+        try container.encodeIfPresent(force, forKey: AnyKey("force"))
     }
 }

@@ -1,5 +1,6 @@
 import Foundation
 public import MusterAPI
+import MusterText
 import NIOCore
 import NIOHTTP1
 
@@ -461,7 +462,7 @@ public final class MusterClient: Sendable {
                 UInt8(ascii: "~"):
                 escaped.unicodeScalars.append(Unicode.Scalar(byte))
             default:
-                escaped += (byte < 16 ? "%0" : "%") + String(byte, radix: 16, uppercase: true)
+                escaped += Hexadecimal.escaped([byte], mark: "%")
             }
         }
         return escaped

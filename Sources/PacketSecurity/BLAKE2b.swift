@@ -1,4 +1,5 @@
 import CSodium
+import MusterText
 
 /// A BLAKE2b-256 digest of bytes that are added piece by piece.
 package struct BLAKE2b: ~Copyable {
@@ -21,12 +22,7 @@ package struct BLAKE2b: ~Copyable {
     package consuming func finish() -> String {
         var digest = [UInt8](repeating: 0, count: 32)
         crypto_generichash_final(OpaquePointer(state), &digest, 32)
-        var text = ""
-        for byte in digest {
-            if byte < 16 { text += "0" }
-            text += String(byte, radix: 16)
-        }
-        return text
+        return Hexadecimal.text(digest)
     }
 
     /// The digest of some bytes, as 64 hexadecimal digits.

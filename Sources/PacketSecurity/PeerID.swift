@@ -1,3 +1,5 @@
+import MusterText
+
 /// The identity of a member in packets: 128 bits.
 package struct PeerID: Hashable, Sendable {
     /// The first eight bytes, big-endian.

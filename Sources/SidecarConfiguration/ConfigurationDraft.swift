@@ -1,4 +1,5 @@
 import InputDiagnostics
+import MusterText
 import Yams
 
 /// A configuration file for people, before it is written: settings, each with a short comment.
@@ -121,7 +122,7 @@ package struct ConfigurationDraft: Sendable {
             switch scalar {
             case "\"", "\\": quoted += "\\\(scalar)"
             case _ where scalar.value < 32 || scalar.value == 127:
-                quoted += "\\x" + (scalar.value < 16 ? "0" : "") + String(scalar.value, radix: 16)
+                quoted += "\\x" + Hexadecimal.text(UInt64(scalar.value), digits: 2)
             default: quoted.unicodeScalars.append(scalar)
             }
         }

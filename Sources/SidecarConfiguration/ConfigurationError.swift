@@ -1,4 +1,5 @@
 import InputDiagnostics
+import MusterText
 
 /// A mistake in a configuration: what is wrong, where, and what is expected.
 ///

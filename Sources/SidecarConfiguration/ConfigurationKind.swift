@@ -1,5 +1,6 @@
 import Cluster
 import InputDiagnostics
+import MusterText
 import SWIM
 
 /// What a setting may hold.

@@ -1,3 +1,5 @@
+import MusterText
+
 /// Runs scenarios.
 public enum Simulation {
     /// Runs a scenario once.
@@ -49,10 +51,7 @@ public enum Simulation {
         return Double(duration.components.seconds) + Double(duration.components.attoseconds) / 1e18
     }
 
-    static func hexadecimal(_ word: UInt64) -> String {
-        let digits = String(word, radix: 16)
-        return String(repeating: "0", count: 16 - digits.utf8.count) + digits
-    }
+    static func hexadecimal(_ word: UInt64) -> String { Hexadecimal.text(word, digits: 16) }
 }
 
 extension Engine {

@@ -1,5 +1,6 @@
 import Cluster
 import Logging
+import MusterText
 import PacketSecurity
 import SWIM
 import TestSupport

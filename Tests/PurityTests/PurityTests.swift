@@ -4,9 +4,10 @@ import Testing
 /// The modules that make decisions are pure. So the simulator can run them unchanged, and every run can be repeated.
 @Suite struct PurityTests {
     static let modules: [(name: String, imports: Set<String>)] = [
-        ("SWIM", ["CPrefetch", "HeapModule"]),
+        ("MusterText", []),
+        ("SWIM", ["MusterText", "CPrefetch", "HeapModule"]),
         ("Placement", []),
-        ("Cluster", ["SWIM", "Placement", "CPrefetch"]),
+        ("Cluster", ["SWIM", "Placement", "MusterText", "CPrefetch"]),
     ]
 
     @Test(arguments: modules) func aPureModuleBreaksNoRule(name: String, imports: Set<String>) throws {

@@ -1,4 +1,5 @@
 import Logging
+import MusterText
 import PacketSecurity
 import Placement
 import SWIM
@@ -99,8 +100,7 @@ extension NodeEngine {
             "suppressed": "\(suppressed)",
         ]
         if reason == .unknownKey, let key = PacketFormat.keyID(of: datagram) {
-            let digits = String(key.rawValue, radix: 16)
-            metadata["key"] = "\(String(repeating: "0", count: 8 - digits.count) + digits)"
+            metadata["key"] = .string(Hexadecimal.text(UInt64(key.rawValue), digits: 8))
         }
         setup.logger.warning(text, metadata: metadata)
     }

@@ -1,4 +1,5 @@
 import Glibc
+import MusterText
 import SWIM
 import SystemCalls
 

@@ -1,3 +1,4 @@
+import MusterText
 package import PacketSecurity
 import SWIM
 import Synchronization

@@ -1,3 +1,5 @@
+import MusterText
+
 extension Decoder {
     /// Throws an error if an object has keys that its type does not have. Otherwise a misspelt optional key would be ignored.
     package func refuseUnknownKeys<Keys: CodingKey & CaseIterable>(besides known: Keys.Type) throws {
@@ -45,14 +47,4 @@ extension KeyedDecodingContainer {
     package func decodeWordIfPresent<Word: RawRepresentable<String> & CaseIterable>(forKey key: Key) throws -> Word? {
         try contains(key) && !decodeNil(forKey: key) ? decodeWord(forKey: key) : nil
     }
-}
-
-/// Any key of an object.
-package struct AnyKey: CodingKey {
-    package let stringValue: String
-    package var intValue: Int? { nil }
-
-    package init(stringValue: String) { self.stringValue = stringValue }
-
-    package init?(intValue: Int) { nil }
 }

@@ -2,6 +2,7 @@ import ArgumentParser
 import InputDiagnostics
 import MusterAPI
 import MusterClient
+import MusterText
 
 /// `muster history`.
 struct HistoryCommand: AsyncParsableCommand {

@@ -1,6 +1,7 @@
 import ArgumentParser
 import Foundation
 import Muster
+import MusterText
 import PacketSecurity
 import Sidecar
 import SidecarConfiguration

@@ -3,6 +3,7 @@ import Glibc
 import InputDiagnostics
 import MusterAPI
 import MusterClient
+import MusterText
 
 /// `muster tags`.
 struct TagsCommand: AsyncParsableCommand {

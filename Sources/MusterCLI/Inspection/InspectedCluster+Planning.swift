@@ -1,6 +1,7 @@
 import Cluster
 import InputDiagnostics
 import MusterAPI
+import MusterText
 import Placement
 import PlacementFiles
 import Sidecar

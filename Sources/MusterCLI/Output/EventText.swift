@@ -1,5 +1,6 @@
 import InputDiagnostics
 import MusterAPI
+import MusterText
 
 /// The lines of `muster events` for people.
 struct EventText {

@@ -1,5 +1,6 @@
 import InputDiagnostics
 import MusterAPI
+import MusterText
 import Simulator
 
 /// The figures of a run beside those of the same run with `act: never`.

@@ -1,5 +1,6 @@
 import InputDiagnostics
 import MusterAPI
+import MusterText
 import PlacementFiles
 import Simulator
 

@@ -1,3 +1,4 @@
+import MusterText
 import Placement
 import PlacementFiles
 import Simulator
@@ -26,14 +27,14 @@ extension ScenarioText {
             entries.append("broker: false")
         } else if let disk = cluster.disks[node.id] {
             let used = disk.size - disk.free - min(disk.size - disk.free, holdings[node.id]?.bytes ?? 0)
-            entries.append("disk: \(YAMLText.bytes(disk.size))")
-            if used > 0 { entries.append("used: \(YAMLText.bytes(used))") }
-            if disk.reserve > 0 { entries.append("reserve: \(YAMLText.bytes(disk.reserve))") }
+            entries.append("disk: \(NumberText.exact(bytes: disk.size))")
+            if used > 0 { entries.append("used: \(NumberText.exact(bytes: used))") }
+            if disk.reserve > 0 { entries.append("reserve: \(NumberText.exact(bytes: disk.reserve))") }
             if portrait.assumedDisks.contains(node.id) {
                 remarks.append("assumed: the disk size; its capacity for replicas is real")
             }
         } else if let capacity = node.capacity {
-            entries.append("capacity: \(YAMLText.bytes(max(1, capacity)))")
+            entries.append("capacity: \(NumberText.exact(bytes: max(1, capacity)))")
         } else if !cluster.partitions.isEmpty {
             remarks.append("assumed: unlimited capacity")
         }
@@ -76,6 +77,7 @@ extension ScenarioText {
         }
         let name = "\(TopicWord.encoded(partition.id.topic))/\(partition.id.index)"
         return "  "
-            + ([name, YAMLText.bytes(partition.bytes)] + replicas.map { names[$0] } + settings).joined(separator: " ")
+            + ([name, NumberText.exact(bytes: partition.bytes)] + replicas.map { names[$0] } + settings).joined(
+                separator: " ")
     }
 }

@@ -1,5 +1,6 @@
 import Cluster
 import MusterAPI
+import MusterText
 import Placement
 import PlacementFiles
 import Sidecar
@@ -24,7 +25,8 @@ extension ScenarioText {
         let links = "links: {default: {latency: {uniform: {min: 1ms, max: 5ms}}}}  # assumed"
         guard !cluster.partitions.isEmpty else { return [links] }
         var lines = [
-            "brokers:", "  bandwidth: \(YAMLText.bytes(Self.bandwidth))/s  # assumed: how fast one node copies",
+            "brokers:",
+            "  bandwidth: \(NumberText.exact(bytes: Self.bandwidth))/s  # assumed: how fast one node copies",
         ]
         switch portrait.brokers {
         case .like(let kind)?: lines.append("  like: \(kind.rawValue)")

@@ -1,3 +1,5 @@
+import MusterText
+
 /// An operator's signed statement that a member of a cluster has a certain key and name, for a certain time.
 ///
 /// Nothing in it is secret. It is useless without the member's private key.

@@ -1,4 +1,5 @@
 import CSodium
+import MusterText
 
 /// Admits one node, once, without an operator's help at that moment.
 ///

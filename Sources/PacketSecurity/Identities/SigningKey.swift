@@ -1,4 +1,5 @@
 import CSodium
+import MusterText
 
 /// A pair of Ed25519 keys: the identity of a node, or the key with which an operator admits nodes.
 package final class SigningKey: @unchecked Sendable {

@@ -1,3 +1,5 @@
+import MusterText
+
 /// Identifies a key for people. It cannot open packets.
 ///
 /// The first eight bytes of BLAKE2b-256 over the five bytes `keyid`, keyed with the key. The first four of them are

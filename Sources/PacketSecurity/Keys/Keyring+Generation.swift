@@ -1,5 +1,6 @@
 import CSodium
 import Glibc
+import MusterText
 import SystemCalls
 
 extension Keyring {

@@ -1,4 +1,5 @@
 import InputDiagnostics
+import MusterText
 import Placement
 
 /// Finds contradictions in a cluster whose single fields are all valid.
@@ -16,8 +17,8 @@ enum ClusterCheck {
         let isLong = { (name: String) in name.utf8.count > ClusterFile.nameLimit }
         for (index, node) in cluster.nodes.enumerated() {
             if isLong(node.id) || node.domain.contains(where: isLong) { throw fail("nodes[\(index)]", tooLong) }
-            if node.id.hasControls { throw fail("nodes[\(index)].id", control(node.id)) }
-            if let name = node.domain.first(where: \.hasControls) {
+            if !node.id.isPrintable { throw fail("nodes[\(index)].id", control(node.id)) }
+            if let name = node.domain.first(where: { !$0.isPrintable }) {
                 throw fail("nodes[\(index)].domain", control(name))
             }
             if let first = nodes.updateValue(index, forKey: node.id) {
@@ -29,7 +30,7 @@ enum ClusterCheck {
         names.reserveCapacity(cluster.partitions.count)
         for (index, partition) in cluster.partitions.enumerated() {
             if isLong(partition.id.topic) { throw fail("partitions[\(index)].topic", tooLong) }
-            if partition.id.topic.hasControls {
+            if !partition.id.topic.isPrintable {
                 throw fail("partitions[\(index)].topic", control(partition.id.topic))
             }
             if let first = names.updateValue(index, forKey: partition.id) {
@@ -59,7 +60,7 @@ enum ClusterCheck {
 
     /// Why a name is rejected; nil if it is valid.
     static func problem(with name: String) -> String? {
-        name.utf8.count > ClusterFile.nameLimit ? tooLong : name.hasControls ? control(name) : nil
+        name.utf8.count > ClusterFile.nameLimit ? tooLong : name.isPrintable ? nil : control(name)
     }
 
     /// Why a name with control characters is rejected: it could change the terminal that shows it.

@@ -1,4 +1,5 @@
 import InputDiagnostics
+import MusterText
 
 /// What is wrong with a file, and where.
 package struct ClusterFileError: Error, Hashable, Sendable, CustomStringConvertible {

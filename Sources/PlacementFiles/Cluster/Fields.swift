@@ -1,23 +1,15 @@
 import InputDiagnostics
+import MusterText
 
 /// The fields of a JSON object. An unknown field is an error.
 struct Fields {
-    /// A key with any name.
-    struct Key: CodingKey {
-        var stringValue: String
-        var intValue: Int? { nil }
-
-        init(stringValue: String) { self.stringValue = stringValue }
-        init?(intValue: Int) { nil }
-    }
-
-    private let container: KeyedDecodingContainer<Key>
+    private let container: KeyedDecodingContainer<AnyKey>
 
     /// Opens an object.
     ///
     /// - Throws: `DecodingError` if the value is no object, or has an unknown field.
     init(_ decoder: any Decoder, known: [String]) throws {
-        container = try decoder.container(keyedBy: Key.self)
+        container = try decoder.container(keyedBy: AnyKey.self)
         let unknown = container.allKeys.filter { !known.contains($0.stringValue) }
         // The keys come in no fixed order.
         if let key = unknown.min(by: { $0.stringValue < $1.stringValue }) {
@@ -29,12 +21,12 @@ struct Fields {
     }
 
     func required<Value: Decodable>(_ name: String) throws -> Value {
-        try placed(name) { try container.decode(Value.self, forKey: Key(stringValue: name)) }
+        try placed(name) { try container.decode(Value.self, forKey: AnyKey(name)) }
     }
 
     /// The value of a field; nil if it is missing or null.
     func optional<Value: Decodable>(_ name: String) throws -> Value? {
-        try placed(name) { try container.decodeIfPresent(Value.self, forKey: Key(stringValue: name)) }
+        try placed(name) { try container.decodeIfPresent(Value.self, forKey: AnyKey(name)) }
     }
 
     /// Adds the field's name to the error for a number that does not fit its type. Foundation's own error does not say
@@ -84,7 +76,7 @@ struct Fields {
     func problem(_ name: String, _ message: String) -> DecodingError {
         .dataCorrupted(
             DecodingError.Context(
-                codingPath: container.codingPath + [Key(stringValue: name)], debugDescription: message))
+                codingPath: container.codingPath + [AnyKey(name)], debugDescription: message))
     }
 
     /// Suggests the nearest known word, or lists all known words.

@@ -1,4 +1,5 @@
 import InputDiagnostics
+import MusterText
 import Placement
 
 /// The meaning of the cells in a list of brokers: that of the heading, or an id, a rack, and then a state, a weight and

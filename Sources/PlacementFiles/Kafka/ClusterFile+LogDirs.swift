@@ -1,4 +1,5 @@
 import InputDiagnostics
+import MusterText
 import Placement
 
 extension ClusterFile {

@@ -1,4 +1,5 @@
 import CSodium
+import MusterText
 import Placement
 
 /// A hash of a cluster's state. It shows whether the cluster is still as it was when the plan was made.
@@ -33,7 +34,7 @@ struct Fingerprint: Hashable, Sendable {
         }
         var hash = [UInt8](repeating: 0, count: Int(crypto_hash_sha256_BYTES))
         crypto_hash_sha256_final(&state, &hash)
-        text = "sha256:" + hash.map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined()
+        text = "sha256:" + Hexadecimal.text(hash)
     }
 }
 

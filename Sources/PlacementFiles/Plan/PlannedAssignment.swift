@@ -1,5 +1,6 @@
 package import Foundation
 import InputDiagnostics
+import MusterText
 package import Placement
 
 /// The assignment after a plan, read from the plan's JSON (`PlanDocument`).
@@ -31,7 +32,7 @@ package struct PlannedAssignment: Hashable, Sendable {
                     file: file, place: "assignment", message: "'\(name)' is not the name of a partition")
             }
             let replicas = document.assignment[name] ?? []
-            if let name = ([name] + replicas).first(where: \.hasControls) {
+            if let name = ([name] + replicas).first(where: { !$0.isPrintable }) {
                 throw ClusterFileError(file: file, place: "assignment", message: ClusterCheck.control(name))
             }
             partitions.append(Partition(id: id, replicationFactor: max(1, replicas.count), replicas: replicas))

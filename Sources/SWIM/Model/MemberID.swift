@@ -1,3 +1,5 @@
+import MusterText
+
 /// The identity of a member: 128 bits, made once and kept in the member's state directory.
 ///
 /// Names and addresses are attributes that may change; the identity does not. The text form is 32 lower-case
@@ -52,11 +54,6 @@ extension MemberID: LosslessStringConvertible {
 
     /// 32 lower-case hexadecimal digits.
     public var description: String {
-        MemberID.padded(high) + MemberID.padded(low)
-    }
-
-    private static func padded(_ word: UInt64) -> String {
-        let digits = String(word, radix: 16)
-        return String(repeating: "0", count: 16 - digits.utf8.count) + digits
+        Hexadecimal.text(high, digits: 16) + Hexadecimal.text(low, digits: 16)
     }
 }

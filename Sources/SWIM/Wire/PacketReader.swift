@@ -1,3 +1,5 @@
+import MusterText
+
 /// Reads one packet front to back. Every read is bounds-checked and throws instead of trapping.
 package struct PacketReader: ~Escapable {
     private let span: RawSpan

@@ -1,4 +1,5 @@
 import MusterAPI
+import MusterText
 
 /// Writes the list of partitions, which is the longest response of the API. The result is the same as that of
 /// `JSONEncoder`, byte for byte. `JSONEncoder` is so slow that a client may give up before ten thousand partitions are
@@ -69,7 +70,7 @@ struct PartitionList {
             case 0x0A: write("\\n")
             case 0x0C: write("\\f")
             case 0x0D: write("\\r")
-            case 0..<0x20: write((byte < 0x10 ? "\\u000" : "\\u00") + String(byte, radix: 16))
+            case 0..<0x20: write("\\u" + Hexadecimal.text(UInt64(byte), digits: 4))
             default: bytes.append(byte)
             }
         }

@@ -1,5 +1,6 @@
 import Cluster
 import MusterAPI
+import MusterText
 import Placement
 
 extension ProposalRecord {
@@ -29,10 +30,7 @@ extension ProposalRecord {
     }
 
     /// An identity as it is shown and typed.
-    fileprivate static func text(of id: UInt32) -> String {
-        let digits = String(id, radix: 16)
-        return String(repeating: "0", count: 8 - digits.count) + digits
-    }
+    fileprivate static func text(of id: UInt32) -> String { Hexadecimal.text(UInt64(id), digits: 8) }
 }
 
 extension ApprovalRecord {

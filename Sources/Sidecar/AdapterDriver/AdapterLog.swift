@@ -1,6 +1,7 @@
 import Cluster
 import Logging
 import MusterAPI
+import MusterText
 import Placement
 import SystemCalls
 

@@ -3,6 +3,7 @@ import Dispatch
 import Foundation
 import Muster
 import MusterAPI
+import MusterText
 import Placement
 import SWIM
 import SidecarConfiguration
@@ -369,13 +370,7 @@ final class AdapterSession: Sendable {
 
     /// A text in one line, cut to the length that a reason may have.
     private static func printable(_ text: String) -> String {
-        var printable = ""
-        for scalar in text.unicodeScalars {
-            let character = String(scalar.isControl ? " " : scalar)
-            guard printable.utf8.count + character.utf8.count <= BrokerContract.longestText else { break }
-            printable += character
-        }
-        return printable
+        text.printable(replacement: " ", atMost: BrokerContract.longestText)
     }
 }
 

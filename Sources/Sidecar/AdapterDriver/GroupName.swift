@@ -1,4 +1,5 @@
 import Foundation
+import MusterText
 import PacketSecurity
 import Placement
 import SWIM
@@ -66,7 +67,7 @@ enum GroupName {
     }
 
     private static func escaped(_ scalar: Unicode.Scalar) -> String {
-        String(scalar).utf8.map { ($0 < 16 ? "~0" : "~") + String($0, radix: 16, uppercase: true) }.joined()
+        Hexadecimal.escaped(String(scalar).utf8, mark: "~")
     }
 
     /// The name, or its beginning and a checksum of the whole name if it is too long. No other name contains two tildes

@@ -4,6 +4,7 @@ import Foundation
 import Glibc
 import InputDiagnostics
 import MusterAPI
+import MusterText
 import SidecarConfiguration
 import SystemCalls
 

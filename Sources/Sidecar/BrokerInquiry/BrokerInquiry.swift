@@ -5,6 +5,7 @@ import Glibc
 import InputDiagnostics
 import Muster
 import MusterAPI
+import MusterText
 package import SidecarConfiguration
 import SystemCalls
 

@@ -3,6 +3,7 @@ import Foundation
 import Logging
 import Muster
 import MusterAPI
+import MusterText
 import SidecarConfiguration
 import SystemCalls
 

@@ -1,5 +1,6 @@
 import Foundation
 import Logging
+import MusterText
 
 /// A message as a JSON object: `time`, `level`, `message`, and the message's metadata, for example `event` and
 /// `member`.
@@ -19,13 +20,13 @@ struct LogLine: Encodable {
     }
 
     func encode(to encoder: any Encoder) throws {
-        var container = encoder.container(keyedBy: Key.self)
-        for (name, value) in metadata { try container.encode(Value(value), forKey: Key(name)) }
-        if let error = event.error { try container.encode("\(error)", forKey: Key("error")) }
+        var container = encoder.container(keyedBy: AnyKey.self)
+        for (name, value) in metadata { try container.encode(Value(value), forKey: AnyKey(name)) }
+        if let error = event.error { try container.encode("\(error)", forKey: AnyKey("error")) }
         // The standard fields override metadata with the same names.
-        try container.encode(time, forKey: Key("time"))
-        try container.encode(event.level.rawValue, forKey: Key("level"))
-        try container.encode("\(event.message)", forKey: Key("message"))
+        try container.encode(time, forKey: AnyKey("time"))
+        try container.encode(event.level.rawValue, forKey: AnyKey("level"))
+        try container.encode("\(event.message)", forKey: AnyKey("message"))
     }
 
     /// The object with a line feed.
@@ -38,15 +39,6 @@ struct LogLine: Encodable {
 
     /// The line as text.
     var text: String { String(decoding: bytes, as: UTF8.self) }
-
-    private struct Key: CodingKey {
-        let stringValue: String
-        var intValue: Int? { nil }
-
-        init(_ name: String) { stringValue = name }
-        init?(stringValue: String) { self.init(stringValue) }
-        init?(intValue: Int) { nil }
-    }
 
     private struct Value: Encodable {
         let value: Logger.MetadataValue

@@ -1,4 +1,5 @@
 import MusterAPI
+import MusterText
 import SWIM
 
 /// What a broker says about itself. Only adapters that come with Muster are asked for it.

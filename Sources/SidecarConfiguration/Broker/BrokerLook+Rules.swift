@@ -1,5 +1,6 @@
 package import Cluster
 package import MusterAPI
+import MusterText
 import SWIM
 
 extension BrokerLook {

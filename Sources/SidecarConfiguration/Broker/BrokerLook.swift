@@ -1,5 +1,6 @@
 package import Cluster
 import MusterAPI
+import MusterText
 import SWIM
 
 /// The state of a broker as its adapter reports it: every replication group, in the broker's own names.

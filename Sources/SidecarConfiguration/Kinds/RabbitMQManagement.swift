@@ -1,6 +1,7 @@
 import Cluster
 import Foundation
 import MusterAPI
+import MusterText
 
 /// Turns the answers of RabbitMQ's management API into an overview. Unlike the adapter, it needs only rights to read.
 enum RabbitMQManagement {

@@ -1,3 +1,5 @@
+import MusterText
+
 extension Chart {
     private static let width = 900.0
     private static let plot = (left: 74.0, top: 52.0, width: 560.0, height: 380.0)

@@ -1,4 +1,5 @@
 import InputDiagnostics
+import MusterText
 
 /// Text and numbers for HTML and SVG.
 package enum Markup {

@@ -1,3 +1,4 @@
+import MusterText
 import SWIM
 
 extension Experiment {

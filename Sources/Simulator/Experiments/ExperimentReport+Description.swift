@@ -1,3 +1,5 @@
+import MusterText
+
 extension ExperimentReport: CustomStringConvertible {
     /// The question, a table of the results, and the targets.
     public var description: String {

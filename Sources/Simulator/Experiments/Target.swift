@@ -1,3 +1,5 @@
+import MusterText
+
 /// The expected range of a measured value.
 public struct Target: Hashable, Sendable {
     /// The accepted values.

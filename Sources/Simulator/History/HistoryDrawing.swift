@@ -1,3 +1,5 @@
+import MusterText
+
 /// A ``History`` as shapes of SVG.
 ///
 /// Horizontal positions are in percent. So a page can stretch the plot while shapes and texts keep their size.

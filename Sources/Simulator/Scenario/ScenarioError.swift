@@ -1,4 +1,5 @@
 import InputDiagnostics
+import MusterText
 
 /// What is wrong with a scenario file, and where.
 public struct ScenarioError: Error, Hashable, Sendable, CustomStringConvertible {

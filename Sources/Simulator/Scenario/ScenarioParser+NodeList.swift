@@ -1,5 +1,6 @@
 import Cluster
 import InputDiagnostics
+import MusterText
 
 /// `nodes.list`: the nodes of a real cluster, with their own names, racks and disks.
 extension ScenarioParser {
@@ -36,7 +37,7 @@ extension ScenarioParser {
             throw error(at: node, "rack can have at most \(Self.deepestDomain) levels")
         }
         return try levels.map { level throws(ScenarioError) in
-            guard let text = level.text, !text.isEmpty, !text.hasControls else {
+            guard let text = level.text, !text.isEmpty, text.isPrintable else {
                 throw error(at: level, "a rack must be a printable name, not \(level.kind)")
             }
             return DomainName.fitting(text)

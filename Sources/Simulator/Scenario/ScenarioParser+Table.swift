@@ -1,5 +1,6 @@
 import Cluster
 import InputDiagnostics
+import MusterText
 import Placement
 
 /// `topics` as a table: a text with a line for each partition. As YAML's values, those of a real cluster would be too many.
@@ -59,7 +60,7 @@ extension ScenarioParser {
     private func partition(_ words: [String], at place: ScenarioNode) throws(ScenarioError) -> (Placed, within: [Int]?)
     {
         guard let id = TopicWord.decoded(words[0]).flatMap(PartitionID.init), id.topic.utf8.count <= 255,
-            !id.topic.hasControls, id.index <= Int32.max
+            id.topic.isPrintable, id.index <= Int32.max
         else {
             throw error(
                 at: place,

@@ -1,4 +1,5 @@
 import Foundation
+import MusterText
 
 /// A topic's name as one word of a scenario's table.
 package enum TopicWord {
@@ -14,7 +15,7 @@ package enum TopicWord {
                 word.unicodeScalars.append(scalar)
                 continue
             }
-            for byte in scalar.utf8 { word += (byte < 16 ? "%0" : "%") + String(byte, radix: 16, uppercase: true) }
+            word += Hexadecimal.escaped(scalar.utf8, mark: "%")
         }
         return word
     }

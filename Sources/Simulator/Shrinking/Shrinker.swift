@@ -1,5 +1,6 @@
 import Cluster
 import InputDiagnostics
+import MusterText
 
 /// Reduces a scenario that fails with a seed to a smaller one that fails in the same way.
 ///

@@ -1,3 +1,5 @@
+import MusterText
+
 extension BoundedCommand {
     /// Why a run of a command failed.
     package enum Failure: Error, Hashable, Sendable {
@@ -61,10 +63,7 @@ extension BoundedCommand.Failure {
 
     /// A program's output in a form that fits into a line of the log.
     package static func printable(_ bytes: [UInt8]) -> String {
-        String(
-            String.UnicodeScalarView(
-                String(decoding: bytes.prefix(512), as: UTF8.self).unicodeScalars
-                    .map { $0.value < 32 || $0.value == 127 ? " " : $0 }))
+        String(decoding: bytes.prefix(512), as: UTF8.self).printable(replacement: " ")
     }
 }
 

@@ -1,4 +1,5 @@
 import Foundation
+import MusterText
 import SWIM
 import Testing
 

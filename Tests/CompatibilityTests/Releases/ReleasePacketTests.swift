@@ -1,4 +1,5 @@
 import MusterAPI
+import MusterText
 import Placement
 import Testing
 

@@ -1,6 +1,7 @@
 import Foundation
 import Muster
 import MusterAPI
+import MusterText
 import Placement
 import SystemCalls
 import TestSupport

@@ -12,7 +12,8 @@ NO_PAGES = ":!*.md :!*.png"
 BUILD = "Makefile Package.swift"
 PROGRAM = f"{BUILD} Sources :!Sources/Adapters/demo {NO_PAGES}"
 SIMULATOR = f"{BUILD} {NO_PAGES} " + " ".join(f"Sources/{module}" for module in (
-    "SWIM", "Placement", "Cluster", "Simulator", "PacketSecurity", "InputDiagnostics", "SystemCalls", "CPrefetch", "CProcess", "CSodium"))
+    "SWIM", "Placement", "Cluster", "Simulator", "PacketSecurity", "InputDiagnostics", "MusterText", "SystemCalls", "CPrefetch", "CProcess",
+    "CSodium"))
 DECODERS = f"{NO_PAGES} Sources/MusterAPI Sources/PlacementFiles Sources/SidecarConfiguration Sources/Adapters/nats"
 SCENARIOS = f"Simulations {NO_PAGES}"
 DEMO = "Sources/Adapters/demo"

@@ -1,3 +1,4 @@
+import MusterText
 import Placement
 import SWIM
 
@@ -52,7 +53,7 @@ enum MoveWait: Hashable, Codable {
         case .budget(let exhaustion):
             WaitCode.budget.reason(MoveWait.text(exhaustion, roster))
         case .bytes(let rate):
-            WaitCode.bytesBudget.reason("the throttle of \(MoveWait.text(bytes: rate))/s is reached")
+            WaitCode.bytesBudget.reason("the throttle of \(NumberText.exact(bytes: rate))/s is reached")
         case .outrun:
             WaitCode.bytesBudget.reason("its writes would outrun the copy: raise placement.maximum_bytes_per_second")
         case .pace(let id):
@@ -94,15 +95,6 @@ enum MoveWait: Hashable, Codable {
         case .behind:
             WaitCode.behind.reason("queued behind other moves")
         }
-    }
-
-    /// A size as it is written in the settings: `512KiB`, `20MB`.
-    private static func text(bytes: UInt64) -> String {
-        let units: [(name: String, size: UInt64)] = [
-            ("GiB", 1 << 30), ("GB", 1_000_000_000), ("MiB", 1 << 20), ("MB", 1_000_000), ("KiB", 1 << 10),
-            ("kB", 1_000),
-        ]
-        return units.first { bytes.isMultiple(of: $0.size) }.map { "\(bytes / $0.size)\($0.name)" } ?? "\(bytes)B"
     }
 
     /// `n3 already receives 1 replica (limit 2, 1 of it kept for recoveries)`: the limit is the configured one.

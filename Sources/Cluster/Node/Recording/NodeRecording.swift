@@ -1,3 +1,4 @@
+import MusterText
 package import SWIM
 
 /// The inputs of a node over some time, with everything that is needed to replay them.

@@ -1,3 +1,5 @@
+import MusterText
+
 /// Something that a broker says is wrong with its node. Its agent tells the other members.
 package struct BrokerComplaint: Hashable, Codable, Sendable {
     /// What is wrong. The raw value is the rule that `muster status` names.

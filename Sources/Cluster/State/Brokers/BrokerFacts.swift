@@ -1,3 +1,4 @@
+import MusterText
 import SWIM
 
 /// What a broker says about its node, as far as other members need it. Nil: the broker does not tell.

@@ -1,3 +1,4 @@
+import MusterText
 import Placement
 
 /// The facts as labels, which have to fit into a node's attributes. Numbers are hexadecimal, and end with a comma.

@@ -1,3 +1,4 @@
+import MusterText
 import SWIM
 
 /// The groups on a node that Muster only watches. They stay there when the node is emptied.

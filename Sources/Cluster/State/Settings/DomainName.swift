@@ -1,3 +1,5 @@
+import MusterText
+
 /// The names of failure domains: printable text in any script. Different texts get different names.
 package enum DomainName {
     /// The most bytes of a name that members send to each other.
@@ -10,7 +12,7 @@ package enum DomainName {
 
     /// A name of at most 63 bytes that has lost something of a text, with a digest of that text at its end.
     package static func marked(_ name: String, asMadeOf text: String) -> String {
-        let digest = String(text.digest >> 16 | 1 << 48, radix: 16).dropFirst()
+        let digest = Hexadecimal.text(text.digest >> 16, digits: 12)
         return name.printable(atMost: longest - 1 - digest.utf8.count) + "-" + digest
     }
 }

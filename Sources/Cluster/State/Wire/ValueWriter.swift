@@ -1,3 +1,4 @@
+import MusterText
 import SWIM
 
 /// Writes the value of one entry of the replicated state.
@@ -43,7 +44,7 @@ struct ValueWriter {
     /// Control characters are replaced by question marks, because readers refuse them.
     mutating func write(_ text: String) {
         precondition(text.utf8.count <= 255, "the text is too long")
-        guard text.isPrintable else { return write(ValueWriter.printable(text)) }
+        guard text.isPrintable else { return write(text.printable) }
         bytes.append(UInt8(text.utf8.count))
         bytes.append(contentsOf: text.utf8)
     }
@@ -51,12 +52,6 @@ struct ValueWriter {
     /// Writes as much of a text as fits into a number of bytes, without cutting a character in two.
     mutating func write(_ text: String, atMost limit: Int) {
         write(ValueWriter.prefix(of: text, bytes: min(limit, 255)))
-    }
-
-    private static func printable(_ text: String) -> String {
-        var printable = ""
-        for scalar in text.unicodeScalars { printable.unicodeScalars.append(scalar.isControl ? "?" : scalar) }
-        return printable
     }
 
     /// The bytes that ``write(number:)`` takes.

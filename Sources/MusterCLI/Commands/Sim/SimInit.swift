@@ -3,6 +3,7 @@ import Cluster
 import InputDiagnostics
 import MusterAPI
 import MusterClient
+import MusterText
 import Placement
 import PlacementFiles
 import SWIM

@@ -2,6 +2,7 @@ import ArgumentParser
 import Cluster
 import Foundation
 import InputDiagnostics
+import MusterText
 import Simulator
 
 /// `muster sim list`.

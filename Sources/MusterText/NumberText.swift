@@ -1,7 +1,7 @@
 /// Formats numbers, the same way on every platform and in every locale.
-enum NumberText {
+package enum NumberText {
     /// With this number of decimals.
-    static func fixed(_ value: Double, _ digits: Int) -> String {
+    package static func fixed(_ value: Double, _ digits: Int) -> String {
         guard value.isFinite else { return value.isNaN ? "–" : value < 0 ? "−∞" : "∞" }
         guard abs(value) < 1e15 else { return "\(value)" }
         var scale: UInt64 = 1
@@ -16,7 +16,7 @@ enum NumberText {
     }
 
     /// With about three significant digits, without trailing zeros.
-    static func short(_ value: Double) -> String {
+    package static func short(_ value: Double) -> String {
         let size = abs(value)
         guard size > 0, size < 1e6, size >= 1e-6 else { return size == 0 ? "0" : scientific(value) }
         let digits = size >= 100 ? 0 : size >= 10 ? 1 : size >= 1 ? 2 : size >= 0.1 ? 3 : size >= 0.001 ? 5 : 8
@@ -26,6 +26,16 @@ enum NumberText {
             if wasPoint { break }
         }
         return text
+    }
+
+    /// A size as settings and scenarios have it, in the largest unit that leaves a whole number: `512KiB`, `20MB`.
+    package static func exact(bytes count: UInt64) -> String {
+        let units: [(String, UInt64)] = [
+            ("TiB", 1 << 40), ("TB", 1_000_000_000_000), ("GiB", 1 << 30), ("GB", 1_000_000_000), ("MiB", 1 << 20),
+            ("MB", 1_000_000), ("KiB", 1 << 10), ("kB", 1_000),
+        ]
+        let (name, size) = units.first { count > 0 && count.isMultiple(of: $0.1) } ?? ("B", 1)
+        return "\(count / size)\(name)"
     }
 
     /// As a mantissa and a power of ten.
