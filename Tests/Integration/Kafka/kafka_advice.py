@@ -1,12 +1,12 @@
 """Tests of check-kafka: what the adapter tells an operator to do."""
 from kafka_stand_in import Adapter, Cluster, Json, expect
 
-OVERVIEW = {"do": "look", "contract": 7, "overview": True}
+OVERVIEW = {"do": "look", "contract": 9, "overview": True}
 SERVER = "--bootstrap-server 127.0.0.1:29091"
 
 
 def procedures(adapter: Adapter, when: str) -> list[Json]:
-    return [each for each in adapter.rules(contract=7)["recovery"] if each["when"] == when]
+    return [each for each in adapter.rules()["recovery"] if each["when"] == when]
 
 
 def replaces_controllers(cluster: Cluster, adapter: Adapter) -> None:
@@ -24,7 +24,7 @@ def replaces_controllers(cluster: Cluster, adapter: Adapter) -> None:
 
     def wants(count: int, directory: str = ":disk") -> int:
         cluster.tell({"voters": ",".join(f"{voter}:1:1:1{directory}" for voter in range(count))})
-        return int(adapter.rules(contract=7)["watched"][0]["wants"])
+        return int(adapter.rules()["watched"][0]["wants"])
 
     expect("the target sizes", [wants(count) for count in (1, 2, 3, 4, 3, 5, 4, 4, 3)], [1, 3, 3, 4, 3, 5, 5, 5, 3])
     expect("that of a static quorum", wants(2, ""), 2)
@@ -32,13 +32,11 @@ def replaces_controllers(cluster: Cluster, adapter: Adapter) -> None:
 
 def recovers_partitions(cluster: Cluster, adapter: Adapter) -> None:
     """an unclean election is for one partition, names its risk, and comes before an empty broker"""
-    election, empty = [each for each in adapter.rules(contract=7)["recovery"] if each["when"] in ("quorum-lost", "all-lost")]
+    election, empty = [each for each in adapter.rules()["recovery"] if each["when"] in ("quorum-lost", "all-lost")]
     expect(
         "the election", election.get("command"),
         f"kafka-leader-election.sh {SERVER} --election-type unclean --topic={{1}} --partition {{partition}}")
     expect("the risks", ("risk" in election, "risk" in empty), (True, True))
-    earlier = adapter.rules(contract=6)
-    expect("later keys in contract 6", ("recovery" in earlier, "wants" in earlier["watched"][0]), (False, False))
 
 
 def elects_replica_on_new_disk(cluster: Cluster, adapter: Adapter) -> None:
@@ -65,7 +63,7 @@ def names_missing_access(cluster: Cluster, adapter: Adapter) -> None:
     cluster.tell({"denied": "Describe"})
     expect("the quorum", adapter.ask(OVERVIEW)["unseen"][-1], "the controller quorum, for lack of the Describe ACL on the cluster")
 
-    check = {"do": "check", "contract": 7}
+    check = {"do": "check", "contract": 9}
     cluster.tell({})
     expect("the check", adapter.ask(check), {"problems": []})
     for denied, warning in {

@@ -4,7 +4,7 @@ from pathlib import Path
 
 from kafka_stand_in import CARTS, Adapter, Cluster, Json, Partition, expect
 
-POLL = {"do": "standalone", "contract": 8, "step": "poll"}
+POLL = {"do": "standalone", "contract": 9, "step": "poll"}
 
 
 def ask_once(folder: Path, request: Json, *arguments: str) -> Json:

@@ -1,4 +1,4 @@
-"""Tests of check-kafka: contract 9, for brokers with several log directories."""
+"""Tests of check-kafka: brokers with several log directories."""
 import shutil
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -41,28 +41,26 @@ def state(cluster: Cluster) -> tuple[dict[str, str], list[str], list[str]]:
 
 
 def reports_disks(folder: Path, cluster: Cluster) -> None:
-    """a poll of contract 9 lists several disks, the replicas on them, and what makes moves unsafe or unthrottled"""
+    """a poll lists several disks, the replicas on them, and what makes moves unsafe or unthrottled"""
     with started(folder, cluster) as adapter:
         cluster.tell(FACTS | {"disks.1": f"/c:open:9000:auto,/a:failed:-1:-1,/b:cordoned:{2**63 - 1}:{2**60}", "deleteDelay": 7})
-        look = adapter.rules(contract=9)
+        look = adapter.rules()
         expect("the disks", look["disks"], {"deletesAfter": 7, "list": [
             {"path": "/a", "capacity": 0, "free": 0, "failed": True},
             {"path": "/b", "capacity": 2**53 - 1, "free": 2**53 - 1, "cordoned": True}, {"path": "/c", "capacity": 9000, "free": 8000}]})
         expect("the groups", {name: group.get("disks") for name, group in look["groups"].items()}, {"orders": {"1": 2}, "carts": None})
-        for what, contract, disks in [
-            ("contract 8", 8, DISKS), ("one disk", 9, "/c:open:9:5"), ("no sizes", 9, "/c:open:-1:-1,/a:open:-1:-1"),
-        ]:
+        for what, disks in [("one disk", "/c:open:9:5"), ("no sizes", "/c:open:-1:-1,/a:open:-1:-1")]:
             cluster.tell({"disks.1": disks})
-            look = adapter.rules(contract=contract)
+            look = adapter.rules()
             expect(f"the keys with {what}", (look.get("disks"), look["groups"]["orders"].get("disks")), (None, None))
         for version, words in [("3.9", "Kafka 3"), ("4.1", "patch version"), ("4.2", "safe")]:
             cluster.tell(FACTS | {"version.1": version})
-            risk = adapter.rules(contract=9)["disks"].get("unsafe", "safe")
+            risk = adapter.rules()["disks"].get("unsafe", "safe")
             expect(f"the risk with {version}: {risk}", words in risk and len(risk) < 200, True)
     for denied, words in [("AlterConfigs", "AlterConfigs"), ("DescribeConfigs.cluster", "DescribeConfigs")]:
         with started(folder, cluster) as adapter:
             cluster.tell(FACTS | {"denied": denied})
-            disks = adapter.rules(contract=9)["disks"]
+            disks = adapter.rules()["disks"]
             expect(f"without {denied}", (words in disks["unthrottled"], "unsafe" in disks), (True, denied != "AlterConfigs"))
             expect("a move", (request(adapter, "/a", rate=RATE), state(cluster)[:2]), ({}, ({}, ["/a"])))
 
@@ -113,11 +111,11 @@ def follows_the_metadata_log_to_its_file_system(folder: Path, cluster: Cluster) 
 def follows_moves(folder: Path, cluster: Cluster) -> None:
     """a move is throttled before it starts, and narrow polls show its progress and its end together with its group"""
     with started(folder, cluster) as adapter:
-        look = adapter.rules(contract=9)
+        look = adapter.rules()
 
         def narrow() -> object:
             nonlocal look
-            look = adapter.rules(contract=9, since=look["mark"], about=[{"key": ["carts"], "partition": 0}])
+            look = adapter.rules(since=look["mark"], about=[{"key": ["carts"], "partition": 0}])
             return look["disks"].get("moves"), [(group["disks"], group["bytes"]) for group in look["groups"].values()]
 
         expect("the request", (request(adapter, "/a", rate=RATE), state(cluster)), ({}, ({"disk.1": VALUE}, ["/a"], ["settings", "disks"])))
@@ -136,7 +134,7 @@ def follows_moves(folder: Path, cluster: Cluster) -> None:
         expect("the old copy takes space", [disk["free"] for disk in look["disks"]["list"]], [6000, 9000, 6000])
         expect("the next poll", narrow(), (None, []))
         expect("a request without a rate", (request(adapter), settings(cluster)), ({}, {}))
-        expect("the rate afterwards", adapter.rules(contract=9)["disks"].get("rate"), None)
+        expect("the rate afterwards", adapter.rules()["disks"].get("rate"), None)
 
 
 def spares_other_tools(folder: Path, cluster: Cluster) -> None:
@@ -148,13 +146,13 @@ def spares_other_tools(folder: Path, cluster: Cluster) -> None:
                 cluster.throttles, cluster.futures = dict(found), {}
             expect(f"a move with {found}", (request(adapter, "/a", rate=RATE), state(cluster)[:2]), (
                 {}, (found | {"disk.1": VALUE} if is_lease else found, ["/a"])))
-            disks = adapter.rules(contract=9)["disks"]
+            disks = adapter.rules()["disks"]
             expect("the poll", (disks.get("rate"), disks.get("unthrottled")), (
                 (RATE, None) if is_lease else (None, f"another tool has set {KEY}")))
             expect("the removal", (request(adapter), settings(cluster)), ({}, found))
         cluster.tell(FACTS | {"policy": True})
         expect("a move under a policy", (request(adapter, "/b", rate=RATE), state(cluster)[1]), ({}, ["/b"]))
-        expect("the poll", adapter.rules(contract=9)["disks"]["unthrottled"], "Kafka rejected a throttle: the policy forbids it")
+        expect("the poll", adapter.rules()["disks"]["unthrottled"], "Kafka rejected a throttle: the policy forbids it")
 
 
 def cordons_disks(folder: Path, cluster: Cluster) -> None:
@@ -194,7 +192,7 @@ def refuses_moves(folder: Path, cluster: Cluster) -> None:
         expect("a cancellation", (request(adapter, "/c"), state(cluster)[1]), ({}, []))
         expect("another disk", request(adapter, "/a"), {"refused": "a failed disk blocks all moves within broker 1"})
         request(adapter, cordon=["/b"])
-        expect("its cordon", adapter.rules(contract=9)["disks"]["list"][1].get("cordoned"), True)
+        expect("its cordon", adapter.rules()["disks"]["list"][1].get("cordoned"), True)
 
 
 def places_new_replicas(folder: Path, cluster: Cluster) -> None:
@@ -251,7 +249,7 @@ def removes_leftovers(folder: Path, cluster: Cluster) -> None:
     with started(folder, cluster) as adapter:
         with cluster.change():
             cluster.throttles, cluster.futures = {"disk.1": VALUE, "disk.2": VALUE, "disk.4": "5000"}, {OWN: ("/a", 0)}
-        listed = overview(cluster, adapter, contract=9)["overview"]["throttles"]
+        listed = overview(cluster, adapter)["overview"]["throttles"]
         expect("the throttles", [(each["name"], each["node"], each["state"], each["remove"].split()[-1]) for each in listed], [
             (f"the disk rate of broker {node} ({RATE} B/s)", node, use, KEY) for node, use in [("1", "active"), ("2", "leftover")]])
         last = {"do": "look", "contract": 9, "last": True, "unthrottle": True}

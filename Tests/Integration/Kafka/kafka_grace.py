@@ -67,11 +67,11 @@ def forgets_minimums(cluster: Cluster, adapter: Adapter) -> None:
 
 def forgets_rights(cluster: Cluster, adapter: Adapter) -> None:
     """the right to set throttles expires after ten minutes"""
-    adapter.rules(contract=4)
+    adapter.rules()
     cluster.tell({"late": 1})
     for seconds, wanted in [(500, True), (100, False)]:
         skip(cluster, seconds)
-        expect("throttles", adapter.rules(contract=4)["throttles"], wanted)
+        expect("throttles", adapter.rules()["throttles"], wanted)
 
 
 def forgets_sizes(cluster: Cluster, adapter: Adapter) -> None:
@@ -91,12 +91,12 @@ def forgets_counters(cluster: Cluster, adapter: Adapter) -> None:
     """a partition whose leader reports no offsets has no counter after 80 s"""
     with cluster.change():
         cluster.partitions[ORDERS].leader = 2
-    adapter.rules(contract=4)
+    adapter.rules()
     with cluster.change():
         cluster.silent = [2]
     for seconds, wanted in [(50, 0), (30, None)]:
         skip(cluster, seconds)
-        expect("written", adapter.rules(contract=4)["groups"]["orders"].get("written"), wanted)
+        expect("written", adapter.rules()["groups"]["orders"].get("written"), wanted)
 
 
 def tolerates_a_slow_relay(cluster: Cluster, adapter: Adapter) -> None:
@@ -123,7 +123,7 @@ def spares_brokers_during_small_copies(cluster: Cluster, adapter: Adapter) -> No
     def poll(size: int, **request: object) -> tuple[int, bool]:
         with cluster.change():
             cluster.partitions = {ORDERS: Partition([2, 1], [2], 2, bytes=size), CARTS: Partition([1, 4, 3], [1, 3], 1, [4], [3])}
-        look = adapter.rules(contract=5, **request)
+        look = adapter.rules(**request)
         return look["groups"]["orders"]["bytes"], look["throttles"]
 
     poll(1000)
@@ -134,11 +134,11 @@ def spares_brokers_during_small_copies(cluster: Cluster, adapter: Adapter) -> No
     skip(cluster, 10)
     for size in (9_000_000, 9_000_001):
         expect("a later poll", poll(size), (size, False))
-    mark, calls = adapter.rules(contract=5)["mark"], []
+    mark, calls = adapter.rules()["mark"], []
     for seconds in (10, 30):
         skip(cluster, seconds)
         cluster.count()
-        mark = adapter.rules(contract=5, since=mark, about=[{"key": ["carts"], "partition": 0}])["mark"]
+        mark = adapter.rules(since=mark, about=[{"key": ["carts"], "partition": 0}])["mark"]
         calls.append(cluster.count())
     expect("the calls of a narrow poll when offsets are due", calls[1], calls[0])
 

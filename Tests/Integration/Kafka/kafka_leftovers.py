@@ -12,10 +12,10 @@ TOOL = ["kafka-configs.sh", "--bootstrap-server", "127.0.0.1:29091", "--alter"]
 RATE, LIST = "the rate of broker 1", "the throttled replicas of topic orders"
 
 
-def overview(cluster: Cluster, adapter: Adapter, meanwhile: Callable[[], None] = lambda: None, contract: int = 7) -> Json:
+def overview(cluster: Cluster, adapter: Adapter, meanwhile: Callable[[], None] = lambda: None) -> Json:
     """Calls `meanwhile` a second into the adapter's observation, and then lets the rest of it pass quickly."""
     with ThreadPoolExecutor(1) as pool:
-        look = pool.submit(adapter.rules, contract=contract, overview=True)
+        look = pool.submit(adapter.rules, overview=True)
         time.sleep(3)       # the overview samples throughput for 2 s first
         with cluster.change():
             meanwhile()
@@ -42,7 +42,6 @@ def lists_abandoned_throttles(cluster: Cluster, adapter: Adapter) -> None:
         [*TOOL, "--entity-type", "brokers", "--entity-name=2", "--delete-config", "leader.replication.throttled.rate"],
         [*TOOL, "--entity-type", "topics", "--entity-name=carts", "--add-config", "leader.replication.throttled.replicas=[0:2,1:5]"],
         [*TOOL, "--entity-type", "topics", "--entity-name=orders", "--delete-config", "leader.replication.throttled.replicas"]])
-    expect("the keys for contract 6", list(adapter.rules(contract=6, overview=True)["overview"]), ["nodes"])
     with cluster.change():
         expect("the configs afterwards", (cluster.throttles, cluster.changes), (throttles, []))
 
@@ -61,7 +60,7 @@ def spares_maintained_throttles(cluster: Cluster, adapter: Adapter) -> None:
         cluster.throttles["1"] = PAUSE
     expect("a pause that ends", states(overview(cluster, adapter, lambda: cluster.throttles.update(OWN))), active)
     cluster.tell({"denied": "DescribeConfigs.cluster"})
-    expect("unseen, if the rate cannot be read", adapter.rules(contract=7, overview=True)["unseen"], [
+    expect("unseen, if the rate cannot be read", adapter.rules(overview=True)["unseen"], [
         "whether broker 1 still has Muster's throttle rate, because its configs cannot be read"])
 
 

@@ -10,11 +10,11 @@ class Agent:
 
     def __init__(self, adapter: Adapter) -> None:
         self.adapter = adapter
-        self.last = adapter.rules(contract=5, fresh=True)
+        self.last = adapter.rules(fresh=True)
 
     def look(self, **more: object) -> tuple[list[str], list[Json] | None]:
         """The topics of the groups in the answer, and its `gone`."""
-        mark, self.last = self.last["mark"], self.adapter.rules(contract=5, since=self.last["mark"], **more)
+        mark, self.last = self.last["mark"], self.adapter.rules(since=self.last["mark"], **more)
         expect("since", self.last.get("since"), mark)
         expect("whether the mark is new", self.last["mark"] != mark, True)
         return list(self.last["groups"]), self.last.get("gone")
@@ -67,50 +67,43 @@ def asks_about_some(cluster: Cluster, adapter: Adapter) -> None:
 
 
 def starts_again(cluster: Cluster, adapter: Adapter) -> None:
-    """a look is whole after a stale mark or a failed look, and for an earlier agent"""
-    def look(mark: int, contract: int = 5) -> Json:
-        return adapter.rules(contract=contract, since=mark, about=ABOUT_ORDERS)
+    """a look is whole after a stale mark or a failed look"""
+    def look(mark: int) -> Json:
+        return adapter.rules(since=mark, about=ABOUT_ORDERS)
 
     stale = Agent(adapter).last["mark"]
     look(stale)
     expect_whole("a look since a stale mark", last := look(stale))
     with cluster.change():
         cluster.silent = [1]
-    expect("a look at a dead broker", list(adapter.ask({"do": "look", "contract": 5, "since": last["mark"]})), ["failed"])
+    expect("a look at a dead broker", list(adapter.ask({"do": "look", "contract": 9, "since": last["mark"]})), ["failed"])
     with cluster.change():
         cluster.silent = []
-    expect_whole("a look after that", last := look(last["mark"]))
-    earlier = look(last["mark"], contract=4)
-    expect("a look for contract 4", earlier, {key: value for key, value in last.items() if key not in ("mark", "showsAll")})
-    expect("its keys", sorted(earlier), [
-        "batch", "cancels", "checks", "cluster", "forget", "forgetEach", "groups", "node", "nodes", "rack", "relays", "room", "throttles",
-        "watched"])
-    expect_whole("a look since the mark before that", look(last["mark"]))
+    expect_whole("a look after that", look(last["mark"]))
 
 
 def reports_stored_bytes(cluster: Cluster, adapter: Adapter) -> None:
     """the local replica's size is reported outside the ISR, and is news even if its lag stays the same"""
-    look = adapter.rules(contract=7)
+    look = adapter.rules()
     expect("stored in the ISR", [group.get("stored") for group in look["groups"].values()], [None, None])
     for size in (2000, 3000):
         with cluster.change():
             cluster.partitions[ORDERS] = Partition([2, 1, 3], [2, 3], 2, copied=size)
-        look = adapter.rules(contract=7, since=look["mark"])
+        look = adapter.rules(since=look["mark"])
         expect("stored", look["groups"].get("orders", {}).get("stored"), size)
-    expect("stored in contract 6", adapter.rules(contract=6)["groups"]["orders"].get("stored"), None)
 
 
 def keeps_stored_fresh(cluster: Cluster, adapter: Adapter) -> None:
     """every poll has the present size of a replica outside the ISR: a narrow one, and one whose leader is silent or missing"""
     with cluster.change():
         cluster.partitions[CARTS] = Partition([2, 1], [2], 2)
-    look, size = adapter.rules(contract=8, patience=10_000), 0
+    look, size = adapter.rules(patience=10_000), 0
     for leader, silent in [(2, []), (2, [2]), (-1, [])]:
         for request in [{}, {}, {"about": ABOUT_ORDERS}, {"about": []}, {"fresh": True}]:
             size += 10
             with cluster.change():
                 cluster.partitions[CARTS], cluster.silent = Partition([2, 1], [2], leader, copied=size), silent
-            look = adapter.rules(contract=8, patience=10_000, since=look["mark"], **request)
+            look = adapter.rules(patience=10_000, since=look["mark"], **request)
             expect(f"stored with leader {leader}, silent {silent} and {request}", look["groups"].get("carts", {}).get("stored"), size)
 
 
@@ -118,9 +111,9 @@ def does_not_wait_for_leaders(cluster: Cluster, adapter: Adapter) -> None:
     """a poll reports the local size without waiting for a slow leader, and a later one takes the leader's response"""
     with cluster.change():
         cluster.partitions[CARTS], cluster.facts = Partition([2, 1], [2], 2, bytes=7000, copied=10), {"delay.2": 3500}
-    group = adapter.rules(contract=8)["groups"]["carts"]
+    group = adapter.rules()["groups"]["carts"]
     expect("the local size, and the leader's", (group["stored"], group.get("bytes")), (10, None))
-    wait("the leader's size", lambda: adapter.rules(contract=8)["groups"]["carts"].get("bytes") == 7000)
+    wait("the leader's size", lambda: adapter.rules()["groups"]["carts"].get("bytes") == 7000)
 
 
 TESTS = [tells_changes, asks_about_some, starts_again, reports_stored_bytes, keeps_stored_fresh, does_not_wait_for_leaders]

@@ -67,7 +67,7 @@ def agent_keeps_its_rate(folder: Path, cluster: Cluster) -> None:
         begin_copy(cluster)
         adapter = Adapter(folder, "--bootstrap", "127.0.0.1:29091")
         replication = Replication(cluster, lambda _: writes)
-        replication.run(80, lambda: adapter.rules(contract=5, **kafka_throttles.throttle(rate)))
+        replication.run(80, lambda: adapter.rules(**kafka_throttles.throttle(rate)))
         adapter.end()
         expect_rate(f"{rate} B/s beside writes of {writes} B/s", replication, rate)
 
@@ -81,8 +81,8 @@ def leaves_no_harmful_rate(folder: Path, cluster: Cluster) -> None:
 
     def check(seconds: int, pauses: bool) -> None:
         def poll(pause: bool = False) -> None:
-            leader.rules(contract=5, throttle=wish | {"pause": pause})
-            follower.rules(contract=5, unthrottle=True)
+            leader.rules(throttle=wish | {"pause": pause})
+            follower.rules(unthrottle=True)
 
         begin_copy(cluster)
         follower, leader = (Adapter(folder, "--bootstrap", f"127.0.0.1:2909{broker}") for broker in (2, 1))
@@ -152,7 +152,7 @@ def agent_throttles_the_next_leader(folder: Path, cluster: Cluster) -> None:
     both = sending | {"2": "3196878", "orders": "0:001,0:002"}
 
     def poll(**more: object) -> dict[str, str]:
-        follower.rules(contract=5, **more)
+        follower.rules(**more)
         return settings(cluster)
 
     begin_copy(cluster)
@@ -161,7 +161,7 @@ def agent_throttles_the_next_leader(folder: Path, cluster: Cluster) -> None:
         cluster.throttles = dict(sending)
     expect("with an agent that only watches", poll(), sending)
     expect("beside a throttled copy", poll(unthrottle=True), both)
-    leader.rules(contract=5)
+    leader.rules()
     leader.ask(kafka_throttles.LAST_POLL)
     expect("after the leader's agent has stopped", settings(cluster), {})
     with cluster.change():

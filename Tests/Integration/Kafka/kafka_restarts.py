@@ -19,7 +19,7 @@ def broker(cluster: Cluster, host: str = "127.0.0.1") -> Iterator[None]:
 
 
 def run(adapter: Adapter, **more: object) -> object:
-    return adapter.rules(**{"contract": 6} | more).get("run")
+    return adapter.rules(**more).get("run")
 
 
 def tells_runs(cluster: Cluster, adapter: Adapter) -> None:
@@ -27,7 +27,6 @@ def tells_runs(cluster: Cluster, adapter: Adapter) -> None:
     with broker(cluster):
         first = run(adapter)
         expect("whether there is a run", isinstance(first, str), True)
-        expect("the run for contract 5", run(adapter, contract=5), None)
         other = Adapter(cluster.path.parent, "--bootstrap", f"127.0.0.1:{PORT}")
         expect("the run at the next poll, and for another adapter", (run(adapter), run(other)), (first, first))
         other.end()
@@ -67,8 +66,7 @@ def tells_order(cluster: Cluster, adapter: Adapter) -> None:
     """a look has the replicas in Kafka's order"""
     with cluster.change():
         cluster.partitions[ORDERS].replicas = [1, 3, 2]
-    orders = [adapter.rules(contract=contract)["groups"]["orders"].get("order") for contract in (5, 6)]
-    expect("the order for contracts 5 and 6", orders, [None, ["1", "3", "2"]])
+    expect("the order", adapter.rules()["groups"]["orders"].get("order"), ["1", "3", "2"])
 
 
 TESTS = [tells_runs, ignores_proxies, omits_run_without_acl, tells_order]

@@ -187,8 +187,8 @@ class Adapter:
         return {(group["key"][0], group["partition"]): group for group in answer["groups"]}
 
     def rules(self, **more: object) -> Json:
-        """A look of contract 3, unless `more` names another, with its groups by their topics."""
-        answer = self.ask({"do": "look", "contract": 3} | more)
+        """A poll of contract 9, unless `more` names another, with its groups by their topics."""
+        answer = self.ask({"do": "look", "contract": 9} | more)
         if "failed" in answer:
             raise Failure(f"a look failed: {answer['failed']}")
         return answer | {"groups": {group["key"][0]: group for group in answer["groups"]}}

@@ -17,7 +17,7 @@ class Command:
         self.check = self.ask("check", rate=rate)
 
     def ask(self, step: str, **more: object) -> Json:
-        return self.adapter.ask({"do": "standalone", "contract": 8, "step": step} | more)
+        return self.adapter.ask({"do": "standalone", "contract": 9, "step": step} | more)
 
     def throttle(self, *brokers: int, rate: int = RATE) -> Json:
         """Each of these brokers sends the partition of `orders`."""
@@ -65,7 +65,7 @@ def starts_as_a_move_ends(folder: Path, cluster: Cluster) -> None:
         with cluster.change():
             cluster.partitions[ORDERS], cluster.facts = Partition(replicas, replicas, 1), {"stale.orders": stale}
         adapter = Adapter(folder, "--bootstrap", "127.0.0.1:29091")
-        poll = adapter.ask({"do": "standalone", "contract": 8, "step": step, "nodes": ["2"]})
+        poll = adapter.ask({"do": "standalone", "contract": 9, "step": step, "nodes": ["2"]})
         group = next(group for group in poll["groups"] if group["key"] == ["orders"])
         expect(what, (group["wants"], group["members"]), (3, {str(replica): 0 for replica in replicas}))
         adapter.end()

@@ -9,7 +9,7 @@ GRACE = 2.2
 # The rate with which Muster 0.8 pauses.
 PAUSE = "6878"
 OWN = {"1": "496878", "orders": "0:001"}
-LAST_POLL = {"do": "look", "contract": 7, "last": True, "unthrottle": True}
+LAST_POLL = {"do": "look", "contract": 9, "last": True, "unthrottle": True}
 
 
 def throttle(rate: int = 5_000_000, *names: tuple[str, int]) -> Json:
@@ -18,7 +18,7 @@ def throttle(rate: int = 5_000_000, *names: tuple[str, int]) -> Json:
 
 def look(cluster: Cluster, adapter: Adapter, request: Json | None = None) -> tuple[bool, dict[str, str], list[str]]:
     """Returns the look's `throttles`, Kafka's throttles after it, and what was changed since the last call."""
-    answer = adapter.rules(contract=4, **request or {})
+    answer = adapter.rules(unthrottle=True, **request or {})
     with cluster.change():
         changes, cluster.changes = cluster.changes, []
         return answer["throttles"], cluster.throttles, changes
@@ -42,7 +42,6 @@ def copying(leader: int = 1) -> Partition:
 
 def sets_throttles(cluster: Cluster, adapter: Adapter) -> None:
     """a throttle is set before its copy begins, follows the agent's rate, and is written only if it differs"""
-    expect("the keys for contract 3", {"throttles"} & adapter.rules().keys(), set())
     expect("a look without copies", look(cluster, adapter), (True, {}, []))
     expect("the answer", adapter.ask(move(ORDERS, [1, 2, 3], [1, 2, 4]) | throttle()), {})
     expect("a look after the change", look(cluster, adapter, throttle()), (True, OWN, ["settings", "settings", "replicas"]))
@@ -59,7 +58,7 @@ def sets_throttles(cluster: Cluster, adapter: Adapter) -> None:
     with cluster.change():
         expect("a second copy, beside that of another agent", cluster.throttles, {"1": "796878", "orders": "0:001,7:002,1:001"})
     expect("a copy that is no longer named", settle(cluster, adapter, throttle())["orders"], "0:001,7:002")
-    expect("a rate of 0", adapter.ask({"do": "look", "contract": 4} | throttle(0)), {"failed": 'expected "bytesPerSecond" above 0'})
+    expect("a rate of 0", adapter.ask({"do": "look", "contract": 9} | throttle(0)), {"failed": 'expected "bytesPerSecond" above 0'})
     cluster.reset()
     look(cluster, adapter)
     look(cluster, adapter)
@@ -67,7 +66,7 @@ def sets_throttles(cluster: Cluster, adapter: Adapter) -> None:
     adapter.rules()
     calls = cluster.count()
     look(cluster, adapter)
-    expect("the further calls of an idle look for contract 4", cluster.count() - calls, 0)
+    expect("the further calls of an idle poll with `unthrottle`", cluster.count() - calls, 0)
 
 
 def evens_out(cluster: Cluster, adapter: Adapter) -> None:
@@ -91,7 +90,7 @@ def ignores_existing_bytes(cluster: Cluster, adapter: Adapter) -> None:
     def check(what: str, isr: list[int], copied: int) -> None:
         with cluster.change():
             cluster.partitions[ORDERS] = Partition([1, 2, 4, 3], isr, 1, [4], [3], 900_000_000, 400_000_000)
-        flow = adapter.rules(contract=5, **throttle(1_000_000))["flow"]
+        flow = adapter.rules(**throttle(1_000_000))["flow"]
         expect(f"the value {what}, if it is above the rate", max(int(throttles(cluster)["1"]), 1_000_000), 1_000_000)
         expect(f"the bytes copied {what}", flow["copied"], copied)
 
@@ -111,7 +110,7 @@ def pauses_if_asked(cluster: Cluster, adapter: Adapter) -> None:
     for number, pause in enumerate([False, False, False, True, False]):
         with cluster.change():
             cluster.partitions[ORDERS] = Partition([1, 2, 4, 3], [1, 2, 3], 1, [4], [3], 9_000_000_000 + number * 500, number * 2_000_000)
-        flows.append(adapter.rules(contract=5, throttle=throttle(32_000_000)["throttle"] | {"pause": pause})["flow"])
+        flows.append(adapter.rules(throttle=throttle(32_000_000)["throttle"] | {"pause": pause})["flow"])
         with cluster.change():
             pauses.append(int(cluster.throttles["1"]) < 3_300_000)
             expect("whether the rate is at least a tenth", int(cluster.throttles["1"]) > 3_100_000, True)
@@ -147,13 +146,13 @@ def removes_own(cluster: Cluster, adapter: Adapter) -> None:
 
 
 def removes_only_if_asked(cluster: Cluster, adapter: Adapter) -> None:
-    """with contract 5 a look removes nothing unless it is asked to"""
+    """a poll removes nothing unless it is asked to"""
     with cluster.change():
         cluster.throttles = dict(OWN)
     for request, left in (({}, OWN), ({"unthrottle": True}, {})):
         for pause in (0, GRACE, 0):
             time.sleep(pause)
-            adapter.rules(contract=5, **request)
+            adapter.rules(**request)
         with cluster.change():
             expect(f"the throttles after three looks with {request}", cluster.throttles, left)
 
@@ -285,7 +284,8 @@ def does_without(cluster: Cluster, adapter: Adapter) -> None:
     for denied in ("AlterConfigs", "AlterConfigs.carts"):
         cluster.tell({"denied": denied})
         expect(f"a look without {denied}", look(cluster, adapter, throttle() | {"fresh": True}), (False, {}, []))
-        expect("the check", adapter.ask({"do": "check", "contract": 4}), {"problems": []})
+        check = adapter.ask({"do": "check", "contract": 9})
+        expect("the problems, and the number of warnings", (check["problems"], len(check["warnings"])), ([], 1))
     cluster.tell({"policy": "on"})
     expect("a look that is refused", look(cluster, adapter, throttle() | {"fresh": True}), (False, {}, ["settings", "settings"]))
     expect("the next one", look(cluster, adapter, throttle()), (False, {}, []))

@@ -103,7 +103,7 @@ def sees_cordons_after_a_restart(folder: Path, cluster: Cluster) -> None:
     """a directory that cordoned.log.dirs names is cordoned although the broker does not flag it, until the poll after its uncordon"""
     with started(folder, cluster) as adapter:
         configure(cluster, FACTS, {"cordon.1": "/a", "restarted.1": "", "staticCordon.3": "*", "restarted.3": ""})
-        expect("an agent's poll", cordoned(adapter.rules(contract=9)), ["/a"])
+        expect("an agent's poll", cordoned(adapter.rules()), ["/a"])
         nodes = step(adapter, "poll")["overview"]["nodes"]
         expect("a command's poll", (cordoned(nodes["1"]), nodes["3"].get("drained")), (["/a"], True))
         expect("a move there", request(adapter, "/a"), {"refused": "disk /a of broker 1 is cordoned"})
@@ -112,7 +112,7 @@ def sees_cordons_after_a_restart(folder: Path, cluster: Cluster) -> None:
     with started(folder, cluster) as adapter:
         for configs, wanted in [({}, None), ({"cordon.1": "*"}, True), ({"cordon.1": "*", "restarted.1": ""}, True), ({}, None)]:
             configure(cluster, {}, configs)
-            expect(f"a broker with one directory and {configs}", adapter.rules(contract=9).get("drained"), wanted)
+            expect(f"a broker with one directory and {configs}", adapter.rules().get("drained"), wanted)
 
 
 def renews_cordons(folder: Path, cluster: Cluster) -> None:
@@ -121,9 +121,9 @@ def renews_cordons(folder: Path, cluster: Cluster) -> None:
         lapsed = configs | {"restarted.1": ""}
         with started(folder, cluster) as adapter:
             configure(cluster, FACTS, lapsed)
-            adapter.rules(contract=9, unthrottle=True)
+            adapter.rules(unthrottle=True)
             expect(f"after an agent's poll with {configs}", state(cluster), (configs, [], ["settings", "settings"]))
-            adapter.rules(contract=9, unthrottle=True)
+            adapter.rules(unthrottle=True)
             expect("the changes of the next one", state(cluster)[2], [])
         configure(cluster, FACTS, lapsed)
         command = Command(folder)
@@ -142,7 +142,7 @@ def overrides_static_rates(folder: Path, cluster: Cluster) -> None:
     facts = FACTS | {"staticFollower.1": 1000, "follower.orders": "0:1"}
     with started(folder, cluster) as adapter:
         configure(cluster, facts, static)
-        expect("the obstacle for disks", adapter.rules(contract=9)["disks"].get("unthrottled"), None)
+        expect("the obstacle for disks", adapter.rules()["disks"].get("unthrottled"), None)
         expect("a move between disks", (request(adapter, "/a", rate=RATE), settings(cluster)), ({}, static | {"disk.1": VALUE}))
         expect("its end", (request(adapter, "/c"), settings(cluster)), ({}, static))
         with cluster.change():

@@ -4,7 +4,7 @@ from kafka_stand_in import ORDERS, Adapter, Cluster, Partition, expect, move
 
 def behavior(adapter: Adapter) -> tuple[bool, int]:
     """Whether copies get throttles, and how many replicas a partition needs that has two."""
-    look = adapter.rules(contract=5, fresh=True)
+    look = adapter.rules(fresh=True)
     return look["throttles"], look["groups"]["carts"]["needs"]
 
 

@@ -8,7 +8,7 @@ from kafka_stand_in import Adapter, Cluster, Failure, Partition, expect, wait
 def counts_writes(cluster: Cluster, adapter: Adapter) -> None:
     """the bytes written are counted every 30 s, whatever retention and compaction remove"""
     def written() -> dict[str, int | None]:
-        return {topic: group.get("written") for topic, group in adapter.rules(contract=4)["groups"].items()}
+        return {topic: group.get("written") for topic, group in adapter.rules()["groups"].items()}
 
     # Each log begins with 10 messages in 1,000 bytes: then its offsets, its size, and what was written.
     logs = {
@@ -19,7 +19,6 @@ def counts_writes(cluster: Cluster, adapter: Adapter) -> None:
         cluster.partitions |= {("other", 0): Partition([2], [2], 2), ("copy", 0): Partition([2, 1], [2], 2)}
     first = {"other": None, "copy": None} | dict.fromkeys(logs, 0)
     expect("the first counters", written(), first)
-    expect("those for contract 3", [group for group in adapter.rules()["groups"].values() if "written" in group], [])
     with cluster.change():
         for topic, (offsets, size, _) in logs.items():
             cluster.facts[f"offsets.{topic}"], cluster.partitions[topic, 0].bytes = offsets, size
@@ -35,9 +34,8 @@ def measures_traffic(cluster: Cluster, adapter: Adapter) -> None:
     """an overview measures each partition's traffic, if its leader answers"""
     with cluster.change():
         cluster.partitions["silent", 0], cluster.silent = Partition([4], [4], 4), [4]
-    expect("the traffic for contract 3", adapter.rules(overview=True)["groups"]["orders"].get("traffic"), None)
     threading.Timer(1, cluster.tell, [{"offsets.orders": "0,50"}]).start()
-    groups = adapter.rules(overview=True, contract=4)["groups"]
+    groups = adapter.rules(overview=True)["groups"]
     expect("the traffic of the others", [groups[topic].get("traffic") for topic in ("carts", "silent")], [0, None])
     if not 1000 < groups["orders"]["traffic"] <= 2000:
         raise Failure(f"40 messages of 100 bytes in 2 s count as {groups['orders']['traffic']} bytes a second")
@@ -58,7 +56,7 @@ def measures_new_message_sizes(cluster: Cluster, adapter: Adapter) -> None:
         cluster.partitions = {(topic, 0): Partition([2, 1], [2, 1], 2, bytes=1_000_000) for topic in logs}
         cluster.facts = {f"offsets.{topic}": "0,1000" for topic in logs} | {"delay.1": 2000}
     threading.Timer(3, write).start()
-    groups = adapter.rules(overview=True, contract=4)["groups"]
+    groups = adapter.rules(overview=True)["groups"]
     for topic, (_, _, count) in logs.items():
         seconds = 2 if topic == "trimmed" else 4        # the sizes are older than the offsets
         if not 0.6 < groups[topic]["traffic"] * seconds / count < 1.05:

@@ -84,7 +84,7 @@ public final class Adapter {
                 case "look":
                     Request look = new Request(request);
                     if (look.isLast) {
-                        new ThrottleRemoval(connection).run(looks.throttles(), look.contract >= 9);
+                        new ThrottleRemoval(connection).run(looks.throttles());
                         return Map.of();
                     }
                     if (!Boolean.TRUE.equals(request.get("overview"))) return looks.look(look);
@@ -98,7 +98,7 @@ public final class Adapter {
                 case "hand-over":
                     Map<String, Object> refusal = Map.of("refused", "Kafka cannot make its active controller step down");
                     return Map.of("answers", Collections.nCopies(Json.asList(request.get("groups")).size(), refusal));
-                case "check": return Rights.check(connection, new Request(request).contract);
+                case "check": return Rights.check(connection);
                 case "describe": return describe();
                 default: return Map.of("failed", "this version does not support the request");
             }

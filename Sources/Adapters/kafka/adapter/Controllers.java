@@ -115,12 +115,12 @@ final class Controllers {
     Set<Integer> voters() { return new TreeSet<>(lags.keySet()); }
 
     /** The `watched` groups of a look. */
-    List<Object> watched(long contract) {
+    List<Object> watched() {
         if (!isDescribed || lags.isEmpty()) return List.of();
         Map<String, Object> quorum = Json.object(
             "kind", "quorum", "key", List.of("controllers"), "leader", leader == null ? null : leader.toString(), "members", members(),
             "relayed", true);
-        if (contract >= 7) quorum.put("wants", wants);
+        quorum.put("wants", wants);
         return List.of(quorum);
     }
 

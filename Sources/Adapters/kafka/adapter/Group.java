@@ -41,8 +41,6 @@ final class Group {
     private Map<String, Object> disks = Map.of();
     /** The sizes of the whole replicas that are much smaller than `bytes`. */
     Map<String, Object> sizes = Map.of();
-    /** Whether the agent reads the order of the replicas. */
-    boolean showsOrder;
     private Json.Text text;
 
     private Group(TopicPartition partition, TopicPartitionInfo info, List<Integer> replicas, List<Integer> goal, boolean isMoving) {
@@ -103,7 +101,7 @@ final class Group {
     boolean isLike(Group other) {
         return other != null && failed.equals(other.failed) && isMoving == other.isMoving
             && Objects.equals(info.leader(), other.info.leader()) && replicas.equals(other.replicas) && goal.equals(other.goal)
-            && wants == other.wants && showsOrder == other.showsOrder && disks.equals(other.disks) && sizes.equals(other.sizes)
+            && wants == other.wants && disks.equals(other.disks) && sizes.equals(other.sizes)
             && lags.equals(other.lags) && Objects.equals(bytes, other.bytes) && Objects.equals(written, other.written)
             && Objects.equals(stored, other.stored) && Objects.equals(needs, other.needs) && copyStopsWrites == other.copyStopsWrites;
     }
@@ -120,7 +118,7 @@ final class Group {
         if (traffic != null) group.put("traffic", traffic);
         for (int place = 0; place < replicas.size(); place++) members.put(replicas.get(place).toString(), lags.get(place));
         group.put("members", members);
-        if (showsOrder) group.put("order", Looks.names(replicas));
+        group.put("order", Looks.names(replicas));
         if (needs != null) group.put("needs", needs);
         if (copyStopsWrites) group.put("copyStopsWrites", true);
         if (!failed.isEmpty()) group.put("failed", Looks.names(failed));

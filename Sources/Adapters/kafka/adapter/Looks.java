@@ -85,7 +85,6 @@ final class Looks {
 
     /** Answers a look. */
     Map<String, Object> look(Request request) throws Exception {
-        long contract = request.contract;
         boolean isKnown = mark != null && mark.equals(request.since);
         mark = null;
         Admin admin = connection.admin();
@@ -93,7 +92,7 @@ final class Looks {
         Node node = connection.own(brokers);
         int own = node.id();
         // Before the partitions, so that a new run never comes with the ISR of the former one.
-        Optional<String> ownRun = contract >= 6 ? run.read(admin, node, request.isFresh) : Optional.empty();
+        Optional<String> ownRun = run.read(admin, node, request.isFresh);
         Set<Integer> formerBrokers = alive;
         alive = new HashSet<>(numbers(brokers));
         // A broker that comes or goes changes partitions of all topics.
@@ -106,25 +105,23 @@ final class Looks {
         // The local broker is asked again, and fails the poll with the reason.
         alive.removeIf(broker -> broker != own && probe.unresponsive().contains(broker));
         disks.read(admin, own, partitions, alive, request.isFresh);
-        if (contract >= 9) {
-            diskReport.read(admin, Map.of(own, disks.volumes()));
-            // A group must show its new directory in the very poll from which its move disappears.
-            Set<String> more = disks.volumes().layout().unsettled.stream().map(TopicPartition::topic).filter(topics::contains)
-                .collect(Collectors.toSet());
-            if (asked != null && asked.addAll(more)) readPartitions(admin, more);
-        }
-        if (contract >= 3 && asked == null) {
+        diskReport.read(admin, Map.of(own, disks.volumes()));
+        // A group must show its new directory in the very poll from which its move disappears.
+        Set<String> more = disks.volumes().layout().unsettled.stream().map(TopicPartition::topic).filter(topics::contains)
+            .collect(Collectors.toSet());
+        if (asked != null && asked.addAll(more)) readPartitions(admin, more);
+        if (asked == null) {
             rules.readCluster(admin, request.isFresh);
             rules.minimums().read(admin, topics, alive, request.isFresh);
             rules.minimums().versions().retain(alive, partitions.values());
         }
         // A change may be waiting for a narrow poll.
-        if (contract >= 4 && asked == null) writes.read(admin, own, partitions, disks);
+        if (asked == null) writes.read(admin, own, partitions, disks);
         throttles.allowance().read(Allowance.logs(admin), own, request.throttle, partitions, alive);
         // The last questions: without a controller, its broker answers nothing else on this connection until that has timed out.
         readReassignments(admin);
-        if (contract >= 3 && asked == null) rules.controllers().read(admin, silentSince == null);
-        if (contract >= 4 && silentSince == null) {
+        if (asked == null) rules.controllers().read(admin, silentSince == null);
+        if (silentSince == null) {
             Set<ThrottleSettings.Entry> copies = copies(partitions);
             throttles.standby().follow(request.unthrottles ? followed(copies, own) : Set.of(), disks, partitions);
             copies.addAll(successors(own));
@@ -133,34 +130,31 @@ final class Looks {
             if (request.unthrottles && throttles.mayWrite()) renewal.keep(own, disks.volumes()).ifPresent(System.err::println);
         }
         Optional<String> doubt = Optional.empty();
-        if (contract >= 3 && request.isFresh) {
+        if (request.isFresh) {
             doubt = silentSince == null ? probe.excludeStale(admin, rules.controllers(), alive)
                 : Optional.of("the running reassignments, which Kafka did not report in time");
         }
 
         Map<String, Object> answer = Json.object("node", Integer.toString(own), "batch", BATCH);
-        addGroups(answer, own, contract, asked, isKnown);
+        addGroups(answer, own, asked, isKnown);
         if (disks.volumes().areCordoned()) answer.put("drained", true);
-        if (contract >= 10 && disks.volumes().areCordoned()) answer.put("cordoned", true);
-        if (contract < 2) return answer;
+        if (request.contract >= 10 && disks.volumes().areCordoned()) answer.put("cordoned", true);
         answer.put("cancels", true);
         answer.put("relays", true);
         // A topic may have been created since the list was read.
         if (asked == null) hiddenCount = hidden.count(admin, disks.held(), topics);
         if (hiddenCount > 0) answer.put("hidden", hiddenCount);
-        if (contract >= 3) rules.add(answer, contract, node, disks.volumes(), hidden.names(), doubt);
-        if (contract >= 4) answer.put("throttles", throttles.arePossible());
-        if (contract < 5) return answer;
+        rules.add(answer, request.contract, node, disks.volumes(), hidden.names(), doubt);
+        answer.put("throttles", throttles.arePossible());
         answer.put("showsAll", true);
         if (request.throttle != null) answer.put("flow", throttles.allowance().flow());
         if (isKnown) answer.put("since", request.since);
         mark = ++lastMark;
         answer.put("mark", mark);
-        if (contract < 6) return answer;
         ownRun.ifPresent(text -> answer.put("run", text));
         answer.put("tool", Installation.topicsTool(node, connection.settings()));
-        if (contract >= 7) answer.put("recovery", Recovery.procedures(node, connection.settings(), rules.controllers()));
-        if (contract >= 9) diskReport.add(answer, own, disks.volumes(), contract);
+        answer.put("recovery", Recovery.procedures(node, connection.settings(), rules.controllers()));
+        diskReport.add(answer, own, disks.volumes(), request.contract);
         return answer;
     }
 
@@ -194,7 +188,7 @@ final class Looks {
      *
      * @param asked the topics that were read again; null: all.
      */
-    private void addGroups(Map<String, Object> answer, int own, long contract, Set<String> asked, boolean isKnown) {
+    private void addGroups(Map<String, Object> answer, int own, Set<String> asked, boolean isKnown) {
         Deque<Group> before = new ArrayDeque<>(shown);
         List<Group> now = new ArrayList<>(partitions.size());
         List<Object> groups = new ArrayList<>(), gone = new ArrayList<>();
@@ -202,10 +196,10 @@ final class Looks {
             while (!before.isEmpty() && ORDER.compare(before.peek().partition, partition) < 0) gone.add(before.remove().name());
             Group earlier = !before.isEmpty() && before.peek().partition.equals(partition) ? before.remove() : null;
             boolean isKept = earlier != null && asked != null && !asked.contains(partition.topic());
-            Group group = isKept ? earlier : group(partition, info, earlier, own, alive, contract);
+            Group group = isKept ? earlier : group(partition, info, earlier, own, alive);
             if (!isKept && group.isLike(earlier)) group = earlier;
             now.add(group);
-            boolean isMoving = contract >= 9 && disks.volumes().layout().future.containsKey(partition);
+            boolean isMoving = disks.volumes().layout().future.containsKey(partition);
             if (group != earlier || !isKnown || isMoving) groups.add(group.text());
         });
         before.forEach(group -> gone.add(group.name()));
@@ -238,17 +232,16 @@ final class Looks {
     }
 
     /** `earlier` is null for a partition that the last look did not show. */
-    private Group group(TopicPartition partition, TopicPartitionInfo info, Group earlier, int own, Set<Integer> alive, long contract) {
+    private Group group(TopicPartition partition, TopicPartitionInfo info, Group earlier, int own, Set<Integer> alive) {
         List<Integer> replicas = numbers(info.replicas()), whole = numbers(info.isr());
         Group group = Group.of(partition, info, moving.get(partition), earlier);
-        group.showsOrder = contract >= 6;
         group.bytes = disks.size(partition, info);
-        if (contract >= 4 && whole.contains(own)) group.written = writes.written(partition);
-        if (contract >= 7 && replicas.contains(own) && !whole.contains(own)) group.stored = disks.stored(partition);
-        if (contract >= 9) group.locate(own, disks.volumes().layout());
-        if (contract >= 3) group.needs = rules.minimums().needs(partition.topic(), replicas);
-        group.copyStopsWrites = contract >= 6 && rules.minimums().copyStopsWrites(partition.topic(), replicas);
-        if (contract >= 3 && disks.hasFailed(partition, replicas)) group.failed = List.of(own);
+        if (whole.contains(own)) group.written = writes.written(partition);
+        if (replicas.contains(own) && !whole.contains(own)) group.stored = disks.stored(partition);
+        group.locate(own, disks.volumes().layout());
+        group.needs = rules.minimums().needs(partition.topic(), replicas);
+        group.copyStopsWrites = rules.minimums().copyStopsWrites(partition.topic(), replicas);
+        if (disks.hasFailed(partition, replicas)) group.failed = List.of(own);
         for (Integer replica : replicas) {
             Long lag = null;
             boolean isReached = alive.contains(replica) && !group.failed.contains(replica);

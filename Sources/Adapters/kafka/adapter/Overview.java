@@ -114,9 +114,9 @@ final class Overview {
     /** Answers `muster inspect`. */
     Map<String, Object> look(long contract) throws Exception {
         Admin admin = connection.admin();
-        readAll(admin, contract);
+        readAll(admin);
         Map<String, Object> overview = Json.object("nodes", nodes(contract));
-        if (contract >= 7) addThrottles(admin, overview);
+        addThrottles(admin, overview);
         List<TopicPartition> order = new ArrayList<>(partitions.keySet());
         // Each group is made when it is written: a hundred thousand at once would not fit into the memory.
         List<Object> groups = new AbstractList<>() {
@@ -134,10 +134,10 @@ final class Overview {
         Admin admin = connection.admin();
         boolean renewsSizes = allDisks.hasExpired();
         if (shown == null) {
-            readAll(admin, contract);
+            readAll(admin);
             requireSizes(admin);
         } else {
-            readNews(admin, contract, renewsSizes);
+            readNews(admin, renewsSizes);
         }
         if (renewsSizes) allDisks = new Cached<>(true, DISK_SECONDS);
         return polled(contract, renewsSizes);
@@ -152,7 +152,7 @@ final class Overview {
         probe.unresponsive().stream().filter(alive::remove).forEach(late::add);
         readDisks(admin, new ArrayList<>(alive), Disks.PATIENCE);
         alive.removeAll(late);
-        readDiskSettings(admin, contract);
+        readDiskSettings(admin);
         readRules(admin);
         rules.controllers().read(admin, readFirstReassignments(admin));
         probe.excludeStale(admin, rules.controllers(), alive).ifPresent(unseen::add);
@@ -195,11 +195,11 @@ final class Overview {
         late.retainAll(alive);
     }
 
-    private void readAll(Admin admin, long contract) throws Exception {
+    private void readAll(Admin admin) throws Exception {
         readPartitions(admin);
         Map<Integer, Long> arrivals = readDisks(admin, Looks.numbers(brokers), TimeUnit.MINUTES.toNanos(1));
-        readDiskSettings(admin, contract);
-        Traffic samples = new Traffic(admin, contract >= 4 ? sizes() : Map.of(), each -> partitions.get(each).leader().id(), arrivals);
+        readDiskSettings(admin);
+        Traffic samples = new Traffic(admin, sizes(), each -> partitions.get(each).leader().id(), arrivals);
         readRules(admin);
         traffic = samples.measure(admin);
         // The last questions: without a controller, its broker answers nothing else on this connection until they have timed out.
@@ -234,7 +234,7 @@ final class Overview {
         return silent.isEmpty() ? null : "these brokers do not respond at the addresses that they advertise: " + Connection.list(silent);
     }
 
-    private void readNews(Admin admin, long contract, boolean renewsSizes) throws Exception {
+    private void readNews(Admin admin, boolean renewsSizes) throws Exception {
         readPartitions(admin);
         readReassignments(admin);
         Set<Integer> due = new HashSet<>(late);
@@ -242,21 +242,21 @@ final class Overview {
             Group earlier = shown.get(partition);
             if (earlier == null || earlier.bytes == null || earlier.bytes > Disks.SMALL_BYTES) due.addAll(change.replicas());
         });
-        if (contract >= 9) alive.stream().filter(broker -> layout(broker).isReported).forEach(due::add);
+        alive.stream().filter(broker -> layout(broker).isReported).forEach(due::add);
         // A throttle follows what its copies have gained, also with their last bytes.
         for (ThrottleSettings.Entry entry : throttles.entries()) {
             if (partitions.containsKey(entry.partition)) due.addAll(Looks.numbers(partitions.get(entry.partition).replicas()));
         }
         readDisks(admin, Looks.numbers(brokers).stream().filter(id -> renewsSizes || due.contains(id)).collect(Collectors.toList()),
             Disks.PATIENCE);
-        readDiskSettings(admin, contract);
+        readDiskSettings(admin);
         rules.minimums().read(admin, topics, alive, false);
     }
 
-    private void readDiskSettings(Admin admin, long contract) throws InterruptedException {
+    private void readDiskSettings(Admin admin) throws InterruptedException {
         Map<Integer, Volumes> responsive = new HashMap<>(volumes);
         responsive.keySet().removeAll(late);
-        if (contract >= 9) diskReport.read(admin, responsive);
+        diskReport.read(admin, responsive);
     }
 
     private Map<String, Object> answer(List<Object> groups, Map<String, Object> overview, long contract) {
@@ -303,12 +303,12 @@ final class Overview {
             nodes.put(broker.idString(), node);
             if (broker.rack() != null && !broker.rack().isEmpty()) node.put("rack", broker.rack());
             Volumes own = volumes(broker.id());
-            Map<String, Object> room = own.room(contract);
+            Map<String, Object> room = own.room();
             if (room != null) node.put("room", room);
             if (own.areCordoned()) node.put("drained", true);
             if (!own.failed().isEmpty()) node.put("failedDisks", own.failed());
-            if (contract >= 5) node.put("host", broker.host());
-            if (contract >= 9) diskReport.add(node, broker.id(), own, contract);
+            node.put("host", broker.host());
+            diskReport.add(node, broker.id(), own, contract);
         }
         return nodes;
     }
@@ -384,7 +384,7 @@ final class Overview {
         for (int place = 0; place < sizes.length; place++) {
             Integer replica = replicas.get(place);
             ReplicaInfo log = logs.getOrDefault(replica, Map.of()).get(partition);
-            if (contract >= 9) group.locate(replica, layout(replica));
+            group.locate(replica, layout(replica));
             isUnsettled |= layout(replica).unsettled.contains(partition);
             if (log != null) {
                 sizes[place] = log.size();
@@ -406,10 +406,9 @@ final class Overview {
             group.lags.add(alive.contains(replica) ? lag : null);
         }
         if (!failed.isEmpty()) group.failed = failed;
-        group.showsOrder = true;
         group.traffic = traffic.get(partition);
         group.needs = rules.minimums().needs(partition.topic(), replicas);
-        group.copyStopsWrites = contract >= 8 && rules.minimums().copyStopsWrites(partition.topic(), replicas);
+        group.copyStopsWrites = rules.minimums().copyStopsWrites(partition.topic(), replicas);
         return group;
     }
 }

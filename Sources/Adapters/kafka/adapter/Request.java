@@ -6,6 +6,8 @@ import java.util.stream.Collectors;
 
 /** What a request for a look asks for. */
 final class Request {
+    private static final long OLDEST_CONTRACT = 9;
+
     /** An agent refuses the keys of a later contract than its own. */
     final long contract;
     final boolean isFresh, unthrottles;
@@ -19,13 +21,16 @@ final class Request {
     final Set<String> topics;
 
     Request(Map<String, Object> request) {
-        contract = request.get("contract") instanceof Long ? (Long) request.get("contract") : 1;
+        contract = request.get("contract") instanceof Long ? (Long) request.get("contract") : OLDEST_CONTRACT;
+        if (contract < OLDEST_CONTRACT) {
+            throw new IllegalArgumentException("the agent has adapter contract " + contract + ", and this adapter needs " + OLDEST_CONTRACT
+                + ": upgrade the agent to 0.8.0 or later, and restart it");
+        }
         isFresh = Boolean.TRUE.equals(request.get("fresh"));
-        // Before contract 5 every look asks for that.
-        unthrottles = contract < 5 || Boolean.TRUE.equals(request.get("unthrottle"));
+        unthrottles = Boolean.TRUE.equals(request.get("unthrottle"));
         isLast = Boolean.TRUE.equals(request.get("last")) && Boolean.TRUE.equals(request.get("unthrottle"));
         throttle = Throttle.of(request);
-        since = contract >= 5 && request.get("since") instanceof Long ? (Long) request.get("since") : null;
+        since = request.get("since") instanceof Long ? (Long) request.get("since") : null;
         topics = request.get("about") == null
             ? null : Json.objects(request.get("about")).stream().map(group -> Changes.partition(group).topic()).collect(Collectors.toSet());
     }

@@ -20,9 +20,9 @@ import org.apache.kafka.common.acl.AclOperation;
 final class Rights {
     private Rights() {}
 
-    static Map<String, Object> check(Connection connection, long contract) throws Exception {
+    static Map<String, Object> check(Connection connection) throws Exception {
         Map<String, Object> answer = Json.object("problems", problems(connection));
-        List<String> warnings = contract >= 7 ? warnings(connection.admin()) : List.of();
+        List<String> warnings = warnings(connection.admin());
         if (!warnings.isEmpty()) answer.put("warnings", warnings);
         return answer;
     }

@@ -17,7 +17,7 @@ import org.apache.kafka.clients.admin.DescribeClusterResult;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
-/** The keys of contract 3 that describe the cluster and the own broker. */
+/** The keys that describe the cluster and the own broker. */
 final class Rules {
     static final int MOST_UNSEEN = 20;
     private static final int GRACE_SECONDS = 60;
@@ -104,10 +104,10 @@ final class Rules {
             look.put("forgetEach", controllerRemovals(own));
         }
         if (own.rack() != null && !own.rack().isEmpty()) look.put("rack", own.rack());
-        Map<String, Object> room = volumes.room(contract);
+        Map<String, Object> room = volumes.room();
         if (room != null) look.put("room", room);
         if (!volumes.failed().isEmpty()) look.put("failedDisks", volumes.failed());
-        look.put("watched", controllers.watched(contract));
+        look.put("watched", controllers.watched());
         List<String> unseen = new ArrayList<>();
         controllers.unseen().ifPresent(unseen::add);
         doubt.ifPresent(unseen::add);

@@ -53,11 +53,11 @@ final class ThrottleRemoval {
         admin = connection.admin();
     }
 
-    /** @param withDisks whether to remove an idle {@link DiskThrottle}, too. A running move keeps it, because it needs no adjusting. */
-    void run(Throttles throttles, boolean withDisks) throws Exception {
+    /** Removes an idle {@link DiskThrottle}, too. A running move keeps it, because it needs no adjusting. */
+    void run(Throttles throttles) throws Exception {
         sent = throttles.sent();
         // Only the local broker answers for its rate, so that must not wait for the lists, nor they for it.
-        FutureTask<Boolean> rate = new FutureTask<>(() -> removeRate(withDisks));
+        FutureTask<Boolean> rate = new FutureTask<>(this::removeRate);
         new Thread(rate, "rate removal").start();
         boolean isDone = false;
         try {
@@ -68,14 +68,14 @@ final class ThrottleRemoval {
         if (!isDone) throw new IOException(UNCONFIRMED);
     }
 
-    private boolean removeRate(boolean withDisks) throws IOException, InterruptedException, ExecutionException {
+    private boolean removeRate() throws IOException, InterruptedException, ExecutionException {
         try {
             List<Node> brokers = brokers();
             int own = connection.ownId(brokers);
             // A stopped broker's configs cannot be changed.
             if (!Looks.numbers(brokers).contains(own)) return true;
             boolean isDone = remove(own, Set.of(ThrottleSettings.broker(own)), new HashSet<>());
-            if (withDisks) DiskThrottle.removeIdle(admin, Set.of(own));
+            DiskThrottle.removeIdle(admin, Set.of(own));
             return isDone;
         } catch (TimeoutException late) {
             return false;

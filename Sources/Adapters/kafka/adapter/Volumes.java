@@ -2,7 +2,6 @@ package muster.kafka;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -95,20 +94,13 @@ final class Volumes {
     /** Whether `cordoned.log.dirs` names every directory that works. */
     boolean areCordoned() { return open.isEmpty() && !cordoned.isEmpty(); }
 
-    /**
-     * The `room` of a poll; null if Kafka does not tell, as before 3.3, or if the poll has `disks`, from which Muster derives it. Before
-     * contract 9, only the directory that is 85 % full first counts, because the others may share its file system.
-     */
-    Map<String, Object> room(long contract) {
-        if (contract >= 9 && layout.isReported) return null;
+    /** The `room` of a poll; null if Kafka does not tell, as before 3.3, or if the poll has `disks`, from which Muster derives it. */
+    Map<String, Object> room() {
         Collection<LogDirDescription> counted = (areCordoned() ? cordoned : open).values();
-        if (!counted.stream().allMatch(Layout::hasSizes)) return null;
-        return counted.stream().min(Comparator.comparingLong(Volumes::spare)).filter(first -> first.totalBytes().getAsLong() > 0)
-            .map(first -> Json.object("capacity", first.totalBytes().getAsLong(), "free", first.usableBytes().getAsLong())).orElse(null);
-    }
-
-    private static long spare(LogDirDescription directory) {
-        return directory.usableBytes().getAsLong() - directory.totalBytes().getAsLong() / 20 * 3;
+        if (layout.isReported || counted.size() != 1) return null;
+        LogDirDescription only = counted.iterator().next();
+        if (!Layout.hasSizes(only) || only.totalBytes().getAsLong() <= 0) return null;
+        return Json.object("capacity", only.totalBytes().getAsLong(), "free", only.usableBytes().getAsLong());
     }
 
     /** Whether the broker enforces a cordon of the directory; empty with a client before 4.3. */
