@@ -15,12 +15,12 @@ def ask_once(folder: Path, request: Json, *arguments: str) -> Json:
 
 
 def reads_files_as_saved(folder: Path, cluster: Cluster) -> None:
-    """a client file works as with Kafka's tools, and as editors save it"""
+    """a client file works as with Kafka's tools, also with a byte-order mark"""
     (file := folder / "Zugänge/client.properties").parent.mkdir()
     line = "password=pä\r\n"
     for what, content, password in [
         ("Latin-1", ("# für Kafka\n" + line).encode("latin-1"), "pä"), ("UTF-8, as the tools read it", line.encode(), "pÃ¤"),
-        ("UTF-8, as it is meant", line.encode(), "pä"), ("a BOM", codecs.BOM_UTF8 + b"password=p\n", "p"),
+        ("an escape", rb"password=p\u00e4", "pä"), ("a BOM", codecs.BOM_UTF8 + b"password=p\n", "p"),
         ("UTF-16", line.encode("utf-16"), "pä"),
     ]:
         file.write_bytes(content)
@@ -28,6 +28,10 @@ def reads_files_as_saved(folder: Path, cluster: Cluster) -> None:
         expect(f"the failure with {what}", ask_once(folder, {"do": "look"}, "--command-config", str(file)).get("failed"), None)
     cluster.tell({"client.password": "other"})
     expect("a wrong password", ask_once(folder, {"do": "look"}, "--command-config", str(file)), {"failed": "Authentication failed"})
+    file.write_bytes(line.encode())
+    failure = ask_once(folder, {"do": "look"}, "--command-config", str(file))["failed"]
+    expect("the cause with UTF-8", failure.partition("; ")[0] + failure.partition(file.name)[2], "Authentication failed "
+        "has UTF-8 characters, but is read as Latin-1, as Kafka's tools read it: write them as \\uXXXX escapes")
 
 
 def keeps_timeouts_of_commands(folder: Path, cluster: Cluster) -> None:

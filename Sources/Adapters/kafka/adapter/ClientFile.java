@@ -2,41 +2,30 @@ package muster.kafka;
 
 import java.io.IOException;
 import java.io.StringReader;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Properties;
+import java.util.regex.Pattern;
 
 /** Reads the file that Kafka's tools take as --command-config. */
 final class ClientFile {
-    private ClientFile() {}
+    /** The first two bytes of a character in UTF-8. */
+    private static final Pattern UTF_8 = Pattern.compile("[\u00c2-\u00f4][\u0080-\u00bf]");
 
-    /**
-     * The settings that the file may mean, the likeliest first. Kafka's tools read it as Latin-1, and so do brokers their passwords.
-     * But editors save UTF-8, in which a path or a password from elsewhere is meant.
-     */
-    static List<Properties> readings(Path file) throws IOException {
+    final Properties properties = new Properties();
+    /** What to add to the message if the client or the broker refuses these settings; empty if the encoding is not to blame. */
+    final String advice;
+
+    /** Reads Latin-1, as Kafka's tools do. Unlike them, it skips the byte-order mark of UTF-8, and follows that of UTF-16. */
+    ClientFile(Path file) throws IOException {
         byte[] bytes = Files.readAllBytes(file);
         String latin = new String(bytes, StandardCharsets.ISO_8859_1);
-        if (latin.startsWith("\u00ff\u00fe") || latin.startsWith("\u00fe\u00ff")) {
-            return List.of(parse(new String(bytes, StandardCharsets.UTF_16)));
-        }
-        int start = latin.startsWith("\u00ef\u00bb\u00bf") ? 3 : 0;
-        Properties first = parse(latin.substring(start));
-        try {
-            Properties second = parse(StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes).position(start)).toString());
-            return second.equals(first) ? List.of(first) : List.of(first, second);
-        } catch (CharacterCodingException problem) {
-            return List.of(first);
-        }
-    }
-
-    private static Properties parse(String text) throws IOException {
-        Properties properties = new Properties();
+        boolean isWide = latin.startsWith("\u00ff\u00fe") || latin.startsWith("\u00fe\u00ff");
+        String text = isWide ? new String(bytes, StandardCharsets.UTF_16) : latin.replaceFirst("^\u00ef\u00bb\u00bf", "");
         properties.load(new StringReader(text));
-        return properties;
+        boolean looksLikeUtf8 = !isWide && properties.values().stream().anyMatch(value -> UTF_8.matcher((String) value).find());
+        advice = looksLikeUtf8
+            ? "; " + file + " has UTF-8 characters, but is read as Latin-1, as Kafka's tools read it: write them as \\uXXXX escapes" : "";
     }
 }

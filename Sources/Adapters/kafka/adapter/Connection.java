@@ -1,7 +1,6 @@
 package muster.kafka;
 
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
@@ -40,6 +39,8 @@ final class Connection {
     private final String suffix;
     private final PollMemory memory;
     private Admin admin;
+    /** {@link ClientFile#advice} */
+    private volatile String encodingAdvice = "";
     /** Whether a broker has ever listed the cluster. The security settings are right then. */
     private boolean wasAdmitted;
     private boolean isForCommand;
@@ -101,27 +102,10 @@ final class Connection {
 
     synchronized Admin admin() throws IOException {
         if (admin != null) return admin;
-        List<Properties> readings = settings == null ? List.of(new Properties()) : ClientFile.readings(settings);
-        admin = readings.size() > 1 && isRejected(readings.get(0)) ? open(readings.get(1)) : open(readings.get(0));
+        ClientFile file = settings == null ? null : new ClientFile(settings);
+        encodingAdvice = file == null ? "" : file.advice;
+        admin = open(file == null ? new Properties() : file.properties);
         return admin;
-    }
-
-    /** Whether the client or the broker refuses these settings. */
-    private boolean isRejected(Properties properties) throws IOException {
-        Admin trial = null;
-        try {
-            trial = open(properties);
-            trial.describeCluster().nodes().get();
-            return false;
-        } catch (ExecutionException problem) {
-            return problem.getCause() instanceof AuthenticationException;
-        } catch (RuntimeException problem) {
-            return true;
-        } catch (InterruptedException problem) {
-            throw new InterruptedIOException();
-        } finally {
-            if (trial != null) trial.close(Duration.ZERO);
-        }
     }
 
     private Admin open(Properties properties) {
@@ -240,7 +224,8 @@ final class Connection {
             if (text.indexOf(message) < 0) text.append(text.length() == 0 ? "" : ": ").append(message);
         }
         String line = text.toString().replaceAll("\\s+", " ").trim();
-        return line.length() > 1000 ? line.substring(0, 1000) + "…" : line;
+        boolean isAboutSettings = admin == null || problem instanceof AuthenticationException;
+        return (line.length() > 1000 ? line.substring(0, 1000) + "…" : line) + (isAboutSettings && !wasAdmitted ? encodingAdvice : "");
     }
 
     /** The parsers of `sasl.jaas.config` and of a JAAS file quote the word at which they fail. It may be a part of the password. */
