@@ -85,7 +85,8 @@ enum DiskRemoval {
         let condition =
             isKnown
             ? "Copy" : "If metadata.log.dir, or else the first of log.dirs, is on \(isOne ? "that disk" : path), copy"
-        return "\(condition) the log to NEW_DIR: the new disk's log directory itself, or a new directory that is in no log "
+        return
+            "\(condition) the log to NEW_DIR: the new disk's log directory itself, or a new directory that is in no log "
             + "directory, as for a swap in the same bay. "
             + (isOne
                 ? "If metadata.log.dir is set, use it in place of \(path)." : "OLD_DIR is that setting's directory.")
