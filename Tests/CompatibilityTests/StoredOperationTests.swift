@@ -1,9 +1,9 @@
+import MusterText
 import Placement
 import SWIM
 import Testing
 
 @testable import Cluster
-@testable import PacketSecurity
 
 /// The parts of the file `directives` that no recorded cluster has stored. The bytes follow the writers of 0.8.0. Never change them.
 @Suite struct StoredOperationTests {

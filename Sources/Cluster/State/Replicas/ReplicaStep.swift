@@ -57,8 +57,8 @@ public struct ReplicaStep: Hashable, Codable, Sendable {
     /// The most bytes per second with which a new replica may copy; nil: as fast as the broker likes.
     public var bytesPerSecond: UInt64?
     /// What the whole change leads to, for brokers that have to know it at the first step. Nil for
-    /// ``Action/create(voters:)``, which names all members itself, and while a member is present whose release cannot
-    /// read it. If new members vote at once, several are replaced one at a time, and this is the result of the next swap.
+    /// ``Action/create(voters:)``, which names all members itself. If new members vote at once, several are replaced one
+    /// at a time, and this is the result of the next swap.
     public var goal: Goal?
 
     /// Creates a step.
