@@ -20,7 +20,7 @@ def reads_files_as_saved(folder: Path, cluster: Cluster) -> None:
     line = "password=pä\r\n"
     for what, content, password in [
         ("Latin-1", ("# für Kafka\n" + line).encode("latin-1"), "pä"), ("UTF-8, as the tools read it", line.encode(), "pÃ¤"),
-        ("an escape", rb"password=p\u00e4", "pä"), ("a BOM", codecs.BOM_UTF8 + b"password=p\n", "p"),
+        ("an escape", rb"password=p\u00e4", "pä"), ("a BOM", codecs.BOM_UTF8 + line.encode(), "pä"),
         ("UTF-16", line.encode("utf-16"), "pä"),
     ]:
         file.write_bytes(content)

@@ -17,14 +17,15 @@ final class ClientFile {
     /** What to add to the message if the client or the broker refuses these settings; empty if the encoding is not to blame. */
     final String advice;
 
-    /** Reads Latin-1, as Kafka's tools do. Unlike them, it skips the byte-order mark of UTF-8, and follows that of UTF-16. */
+    /** Reads Latin-1, as Kafka's tools do. Unlike them, it follows a byte-order mark of UTF-8 or UTF-16. */
     ClientFile(Path file) throws IOException {
         byte[] bytes = Files.readAllBytes(file);
         String latin = new String(bytes, StandardCharsets.ISO_8859_1);
         boolean isWide = latin.startsWith("\u00ff\u00fe") || latin.startsWith("\u00fe\u00ff");
-        String text = isWide ? new String(bytes, StandardCharsets.UTF_16) : latin.replaceFirst("^\u00ef\u00bb\u00bf", "");
-        properties.load(new StringReader(text));
-        boolean looksLikeUtf8 = !isWide && properties.values().stream().anyMatch(value -> UTF_8.matcher((String) value).find());
+        boolean isMarked = isWide || latin.startsWith("\u00ef\u00bb\u00bf");
+        String text = isMarked ? new String(bytes, isWide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8) : latin;
+        properties.load(new StringReader(text.replaceFirst("^\ufeff", "")));
+        boolean looksLikeUtf8 = !isMarked && properties.values().stream().anyMatch(value -> UTF_8.matcher((String) value).find());
         advice = looksLikeUtf8
             ? "; " + file + " has UTF-8 characters, but is read as Latin-1, as Kafka's tools read it: write them as \\uXXXX escapes" : "";
     }
