@@ -167,7 +167,8 @@ def check(broker: RabbitMQ) -> None:
         leader = next(group["leader"] for group in adapter.recover()["groups"] if group["leader"] != N1)
         adapter.lists_late("the leaders of queues", f"{leader}.*get_status", leader)
         excuses_busy_member_once(adapter)
-        adapter.expires("the leaders of idle queues", "get_status", 60, lambda look: any(group["leader"] for group in look["groups"]))
+        adapter.expires("the leaders of idle queues", "get_status", 60, lambda look: any(
+            group["leader"] not in (None, *look.get("late", [])) for group in look["groups"]))
         adapter.expires("the state of Mnesia", "mnesia_sup|partitions", 30, lambda look: "Mnesia" not in str(look.get("unseen")))
         adapter.expires("the nodes", "rabbit_nodes,all", 60, lambda look: "nodes" in look)
         refuses_late_targets(adapter)
