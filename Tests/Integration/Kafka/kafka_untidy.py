@@ -70,7 +70,8 @@ def measures_tiered_replicas(folder: Path, cluster: Cluster) -> None:
     """a replica in the ISR that has only the newest segments is reported with its own size"""
     first, second, third = cluster[ORDERS].replicas
     with started(folder, cluster) as adapter:
-        sizes: dict[str, object] = {f"size.orders.{first}": 50_000_000, f"size.orders.{second}": 49_000_000, f"size.orders.{third}": 800_000}
+        sizes: dict[str, object] = {
+            f"size.orders.{first}": 50_000_000, f"size.orders.{second}": 49_000_000, f"size.orders.{third}": 800_000}
         configure(cluster, sizes, {})
         for _ in ("the first poll", "one that keeps the sizes"):
             groups = adapter.ask({"do": "standalone", "contract": 10, "step": "poll"})["groups"]
