@@ -27,7 +27,7 @@ def follow_advice(kafka: Kafka, printed: str) -> bool:
     advice = {(kafka.node(each["broker"]), each["spelling"], each["path"]) for each in ADVICE.finditer(" ".join(printed.split()))}
     for name, spelling, path in advice:
         expect(f"whether log.dirs of {name} has {spelling}", spelling in entries(kafka, name) and spelling != path, True)
-        kafka.corrected.add(path)
+        kafka.corrected.update(kafka.log_directories(name) if "Its other such entries need the same" in printed else [path])
         print(f"  as advised, {name} has {path} in place of {spelling}", flush=True)
     for name in sorted({name for name, _, _ in advice}):
         kafka.restart(name)

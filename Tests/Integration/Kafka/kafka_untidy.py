@@ -57,6 +57,7 @@ def polls_tell_of_ignored_cordons(folder: Path, cluster: Cluster) -> None:
         poll = adapter.rules(contract=10)
         expect("the advice", [disk.get("ignoresCordon") for disk in poll["disks"]["list"]], [advice("/x/a/"), None])
         expect("an open broker", poll.get("cordoned"), None)
+        expect("an agent's cordon", (request(adapter, contract=10, cordon=["/x/a", "/x/b"]), settings(cluster)), ({}, {"cordon.1": "/x/b"}))
         configure(cluster, {"disks.1": TWO, "log.dirs.1": "/x/a/,b"}, {})
         expect("the advice for two", adapter.rules(contract=10)["disks"]["list"][0]["ignoresCordon"],
                advice("/x/a/") + ". Its other such entries need the same")

@@ -94,7 +94,7 @@ public final class Adapter {
                 case "changes": return Map.of("answers", begin(Json.objects(request.get("changes")), Throttle.of(request)));
                 case "disks":
                     if (standalone != null) standalone.requireLease();
-                    return new DiskMoves(connection, request).answer();
+                    return new DiskMoves(connection, request, standalone == null).answer();
                 case "hand-over":
                     Map<String, Object> refusal = Map.of("refused", "Kafka cannot make its active controller step down");
                     return Map.of("answers", Collections.nCopies(Json.asList(request.get("groups")).size(), refusal));

@@ -1,6 +1,7 @@
 package muster.kafka;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,8 @@ final class DiskMoves {
     private final Long rate;
     private final Map<TopicPartition, String> targets = new HashMap<>();
     private final List<String> cordon, uncordon;
+    /** Whether the polls tell of cordons that Kafka would ignore. An agent would remember a refusal after `log.dirs` is corrected. */
+    private final boolean pollsAdvise;
 
     private static final class Refusal extends Exception {
         private static final long serialVersionUID = 1;
@@ -35,7 +38,8 @@ final class DiskMoves {
         Refusal(String reason) { super(reason); }
     }
 
-    DiskMoves(Connection connection, Map<String, Object> request) throws IOException {
+    DiskMoves(Connection connection, Map<String, Object> request, boolean isForAgent) throws IOException {
+        pollsAdvise = isForAgent && (Long) request.getOrDefault("contract", 0L) >= 10;
         this.connection = connection;
         admin = connection.admin();
         broker = Integer.parseInt(text(request.get("node")));
@@ -80,7 +84,9 @@ final class DiskMoves {
         try {
             DiskCordons present = new DiskCordons(admin, broker);
             if (!present.areSupported()) throw new Refusal("cordoning a disk needs Kafka 4.3");
-            Optional<String> failure = cordons ? present.cordon(paths) : present.uncordon(paths);
+            List<String> closed = new ArrayList<>(paths);
+            if (pollsAdvise) closed.removeIf(present.list()::isMisspelled);
+            Optional<String> failure = cordons ? present.cordon(closed) : present.uncordon(paths);
             if (failure.isPresent()) throw new Refusal(failure.get());
         } catch (ExecutionException problem) {
             if (!(problem.getCause() instanceof ClusterAuthorizationException)) throw problem;
