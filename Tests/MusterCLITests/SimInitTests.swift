@@ -231,7 +231,7 @@ import Testing
         let member = MemberRecord(
             id: "n1", name: "n1", address: "192.0.2.1:7946", state: .alive, incarnation: "1.0", domain: [], tags: [:])
         let portrait = ClusterPortrait(
-            agent: "n1", driver: "nats", voters: ["n1"], [member], topics: [], partitions, nil)
+            agent: "n1", driver: "nats", voters: ["n1"], [member], topics: [], partitions, SetupRecord(settings: [:]))
         #expect(portrait.cluster.partitions.map(\.replicationFactor) == [2] && portrait.agentless == ["n2"])
     }
 
