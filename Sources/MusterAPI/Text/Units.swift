@@ -1,5 +1,3 @@
-import MusterText
-
 /// Numbers as people read them.
 package enum Units {
     /// `512 B`, `4.0 KiB`, `1.5 MiB`.
@@ -34,7 +32,15 @@ package enum Units {
 
     /// A number, rounded to `digits` decimals.
     package static func decimal(_ value: Double, _ digits: Int) -> String {
-        abs(value) < 1e15 ? NumberText.fixed(value, digits) : "?"
+        var scale = 1.0
+        for _ in 0..<digits { scale *= 10 }
+        let scaled = (value * scale).rounded()
+        guard scaled.isFinite, abs(scaled) < 9e15 else { return "?" }
+        let number = Int64(scaled)
+        guard digits > 0 else { return "\(number)" }
+        let text = String(abs(number))
+        let filled = String(repeating: "0", count: max(0, digits + 1 - text.count)) + text
+        return (number < 0 ? "-" : "") + filled.dropLast(digits) + "." + filled.suffix(digits)
     }
 
     private static func padded(_ number: Int) -> String { number < 10 ? "0\(number)" : "\(number)" }
