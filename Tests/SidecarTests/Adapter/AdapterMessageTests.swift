@@ -36,7 +36,7 @@ import Testing
             (
                 group(#""key":["a"],"members":{"r1":0},"want":3"#),
                 "groups[0]: unknown key \"want\"; expected only becomes, bytes, copyStopsWrites, disks, failed, key, leader, learners, leftover, limits, "
-                    + "members, needs, order, partition, position, prefers, requires, reserves, stored, traffic, volatile, votes, wants, written"
+                    + "members, needs, order, partition, position, prefers, requires, reserves, sizes, stored, traffic, volatile, votes, wants, written"
             ),
         ]
         for (text, expected) in cases { #expect(problem(text) == expected) }
