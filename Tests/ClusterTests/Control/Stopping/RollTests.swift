@@ -80,7 +80,11 @@ import Testing
         let voters = VoterList(["a", "b", "c"]).written(in: 4)
         let bytes = RunningTimes(directives: [record], voters: voters, observations: []).bytes(at: now)
         #expect(RunningTimes(restored: bytes).directives.map(\.restart) == [restart])
-        #expect(bytes.starts(with: RunningTimes(directives: [], voters: voters, observations: []).bytes(at: now)))
+        // 0.8.0 reads restart records, but no drain that accepts stalls.
+        let drain = DiskOrder(DiskName(node: "a", path: "/d"), isDrain: true, acceptsStalls: true)
+        let newer = DirectiveEntry(.disk(drain), stamp: 3, author: MemberID(high: 1, low: 2), elapsed: 0, asOf: now)
+        let later = RunningTimes(directives: [newer], voters: voters, observations: []).bytes(at: now)
+        #expect(later.starts(with: RunningTimes(directives: [], voters: voters, observations: []).bytes(at: now)))
         let mark = RunningTimes.laterMark
         var reader = PacketReader(mark.span.bytes)
         let observation = try? Observation(from: &reader)
