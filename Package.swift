@@ -150,7 +150,7 @@ let package = Package(
             [
                 "Sidecar", "SidecarConfiguration", "DirectoryBroker", "Muster", "LocalCluster", "MusterClient",
                 "MusterAPI", "PacketSecurity", "Placement", "PlacementFiles", "SystemCalls", "Simulator", "Cluster",
-                "InputDiagnostics", "MusterText", "CLocaleData", "CPages", argumentParser, logging, unixSignals,
+                "InputDiagnostics", "MusterText", "CLocaleData", "CPages", argumentParser, logging, unixSignals, yams,
             ]),
         // Makes the released program 34 MB smaller. Only for this program: other programs may need what it leaves out.
         .target(name: "CLocaleData"),

@@ -56,6 +56,10 @@ import Testing
         return count
     }
 
+    private func replay(_ bytes: [UInt8]) throws -> RecordedRun {
+        try RecordedRun([("a", try Timeline(replaying: bytes, release: "test"), false)])
+    }
+
     /// The last byte of a recording belongs to the hash of the last effects.
     @Test func aChangedByteIsNamed() throws {
         var engine = Engine(try ScenarioLibrary.scenario("single-crash"), seed: 1)
@@ -65,12 +69,12 @@ import Testing
         let now = engine.hosts[0].clock(at: engine.now)
         let recording = engine.nodes[0].recording(release: "test", epoch: 0, at: now)
         var bytes = try #require(recording).encoded()
-        let run = try RecordedRun([("a", bytes)], release: "test")
+        let run = try replay(bytes)
         #expect(run.isSame && run.outcomes[0].inputs > 20)
         bytes[bytes.count - 1] ^= 1
-        let changed = try RecordedRun([("a", bytes)], release: "test")
+        let changed = try replay(bytes)
         #expect(changed.outcomes[0].difference?.hasPrefix("input \(run.outcomes[0].inputs) at ") == true)
-        #expect(throws: (any Error).self) { try RecordedRun([("a", bytes)], release: "another") }
+        #expect(throws: (any Error).self) { try Timeline(replaying: bytes, release: "another") }
     }
 
     /// Only n1 is recorded, from its start. An order goes through n2, and n4 dies.
@@ -91,7 +95,7 @@ import Testing
         let now = engine.hosts[0].clock(at: engine.now)
         let epoch = 1_700_000_000 * RecordingTests.second - Instant.hostStart.nanoseconds
         let recording = engine.nodes[0].recording(release: "test", epoch: epoch, at: now)
-        let run = try RecordedRun([("a", try #require(recording).encoded())], release: "test")
+        let run = try replay(try #require(recording).encoded())
         let history = run.history()
         #expect(history.lanes.map { "\($0.name) \($0.place)" }.sorted() == ["n1 r1", "n2 r2", "n3 r3", "n4 r4"])
         func gaps(_ name: String) -> [History.Span.Kind] {

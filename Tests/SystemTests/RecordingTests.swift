@@ -49,6 +49,18 @@ extension SystemTests {
             let told = try await Program.run(["sim", "replay", "--recording", files[0], "--node", "n4"])
             #expect(told.status == 0 && told.output.contains("x died"), "\(told)")
 
+            // A later release cannot replay the recordings. It shows the same events, and draws the same page.
+            let later = try files.flatMap { ["--recording", try Self.copy(ofBundle: $0, asOfRelease: "0.0.1")] }
+            let replayed = try await Program.run(["sim", "replay"] + recordings)
+            let stored = try await Program.run(["sim", "replay"] + later)
+            #expect(stored.status == 0 && stored.output.contains("can replay them again"), "\(stored)")
+            #expect(
+                stored.output.split(separator: "\n").dropLast(3) == replayed.output.split(separator: "\n").dropLast(3))
+            let laterPage = cluster.path("later.html")
+            #expect(try await Program.run(["sim", "replay"] + later + ["--html", laterPage]).status == 0)
+            #expect(
+                try String(contentsOfFile: laterPage, encoding: .utf8) == String(contentsOfFile: page, encoding: .utf8))
+
             // The bundle contains the key neither as text nor as bytes.
             let data = try Data(contentsOf: URL(fileURLWithPath: files[0]))
             var bundle = try JSONDecoder().decode(Bundle.self, from: data)
@@ -68,6 +80,17 @@ extension SystemTests {
             let changed = try await Program.run(["sim", "replay", "--recording", files[0]])
             #expect(changed.status == 1 && changed.output.contains("the first difference is after input"), "\(changed)")
         }
+    }
+
+    /// Copies a bundle, and leaves only the first line of its recording, which names another release.
+    private static func copy(ofBundle path: String, asOfRelease release: String) throws -> String {
+        let text = try String(contentsOfFile: path, encoding: .utf8)
+        let start = try #require(text.range(of: "\n  \"recording\" : \"")).upperBound
+        let end = try #require(text[start...].firstIndex(of: "\""))
+        let recording = Data("muster-recording 1 \(release)\n".utf8).base64EncodedString()
+        try (String(text[..<start]) + recording + String(text[end...])).write(
+            toFile: path + ".old", atomically: false, encoding: .utf8)
+        return path + ".old"
     }
 
     @Test func simReplayRecognizesWhatWasMeant() async throws {

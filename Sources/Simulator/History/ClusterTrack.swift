@@ -6,9 +6,9 @@ import SWIM
 ///
 /// It keeps only changes. Times are in nanoseconds, and nodes are the indices of their lanes.
 package struct ClusterTrack: Hashable, Sendable, Encodable {
-    /// One node at one moment.
-    package struct Node: Hashable, Sendable {
-        package enum State: String, Sendable {
+    /// One node at one moment. A ``Timeline`` stores it.
+    package struct Node: Hashable, Sendable, Codable {
+        package enum State: String, Sendable, Codable {
             /// It has not started, or the observer does not know it.
             case absent
             case up, suspect, down, left, paused, cutOff, brokerDown, agentDown
@@ -41,8 +41,8 @@ package struct ClusterTrack: Hashable, Sendable, Encodable {
         }
     }
 
-    /// The running copies between the same nodes.
-    package struct Copies: Hashable, Sendable, Encodable {
+    /// The running copies between the same nodes. A ``Timeline`` stores it.
+    package struct Copies: Hashable, Sendable, Codable {
         /// The leader that sends the data, and the node whose replica is replaced.
         package var leader: Int?
         package var replaced: Int?
@@ -50,8 +50,8 @@ package struct ClusterTrack: Hashable, Sendable, Encodable {
         package var count: Int = 1
     }
 
-    /// The state of all partitions from a time on.
-    package struct Totals: Hashable, Sendable, Encodable {
+    /// The state of all partitions from a time on. A ``Timeline`` stores it.
+    package struct Totals: Hashable, Sendable, Codable {
         package var time: UInt64 = 0
         package var underReplicated: Int = 0
         package var unwritable: Int = 0
@@ -85,7 +85,11 @@ package struct ClusterTrack: Hashable, Sendable, Encodable {
     /// By lane.
     private(set) var latest: [Node] = []
 
-    init(observer: Int?) { self.observer = observer }
+    init(observer: Int?, changes: [Change] = [], totals: [Totals] = []) {
+        self.observer = observer
+        self.changes = changes
+        self.totals = totals
+    }
 
     /// The time between two pictures. It grows, so that a run of any length has a few thousand at most.
     static func interval(at time: UInt64) -> UInt64 { max(200_000_000, time / 500) }

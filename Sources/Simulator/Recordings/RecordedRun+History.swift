@@ -8,8 +8,8 @@ extension RecordedRun {
             title: "What \(RecordedRun.list(recorded)) recorded",
             about: "A replay of agent recordings. Messages are shown at their time of arrival.",
             source: "begins at \(WallClock.dated(start)) UTC", end: 0,
-            lanes: zip(directory.names, directory.places).map {
-                History.Lane(name: $0, place: $1.joined(separator: " / "))
+            lanes: zip(directory.names, directory.members).map {
+                History.Lane(name: $0, place: $1.place.joined(separator: " / "))
             })
         history.epoch = start / 1_000_000
         var recorder = HistoryRecorder(history, seesStarts: false)

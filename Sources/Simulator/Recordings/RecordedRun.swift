@@ -1,8 +1,6 @@
-import Cluster
-import Placement
 import SWIM
 
-/// A replay of the recordings of one or more agents, merged into one sequence of events.
+/// The timelines of one or more agents, merged into one sequence of events.
 ///
 /// Events are ordered by the clocks of their hosts. So events of two nodes at nearly the same time may be in the wrong
 /// order.
@@ -17,6 +15,8 @@ package struct RecordedRun: Sendable {
         package var inputs: Int
         /// The first of them whose effects differ from the recording; nil: none.
         package var difference: String?
+        /// The release that replayed them and stored the timeline; nil: this program replayed them.
+        package var storedBy: String?
     }
 
     /// Something that happened at a node.
@@ -36,48 +36,28 @@ package struct RecordedRun: Sendable {
     /// The members that were dead or had left when a recording began, and when that was.
     private(set) var absences: [(member: Int, time: UInt64)] = []
 
-    /// Replays recordings of agents.
+    /// Merges timelines.
     ///
-    /// - Parameters:
-    ///   - files: the recordings, with their names for errors.
-    ///   - release: the release of this program. It can replay only recordings of the same release.
+    /// - Parameter parts: each with its name for errors, and whether it was read from a file instead of being replayed.
     /// - Throws: an error that names the file and what is wrong with it, on one line.
-    package init(_ files: [(name: String, bytes: [UInt8])], release: String) throws {
-        try self.init(
-            files.map { file in
-                try RecordedRun.naming(file.name) {
-                    let recording = try NodeRecording(file.bytes, release: release)
-                    if let size = recording.oversize {
-                        throw CheckpointError(
-                            "it is empty, because the node's state takes \(size) bytes: set 'log.recording' to at least eight "
-                                + "times that size")
-                    }
-                    guard !recording.parts.isEmpty else { throw CheckpointError("nothing was recorded yet") }
-                    return (file.name, recording)
-                }
-            })
-    }
-
-    private static func naming<Result>(_ name: String, _ body: () throws -> Result) throws -> Result {
-        do {
-            return try body()
-        } catch let error as CheckpointError {
-            throw CheckpointError("\(name): \(error)")
-        } catch {
-            throw CheckpointError("\(name): the recording is damaged")
-        }
-    }
-
-    init(_ recordings: [(name: String, recording: NodeRecording)]) throws {
-        for (_, recording) in recordings { _ = directory.number(of: recording.member, name: recording.name) }
+    package init(_ parts: [(name: String, timeline: Timeline, isStored: Bool)]) throws {
+        // The recorded agents get the first lanes.
+        for part in parts { _ = try? part.timeline.lanes(in: &directory, count: 1) }
         var found: [Moment] = []
-        for (name, recording) in recordings {
-            var reader = RecordingReader(recording, directory)
-            outcomes.append(try RecordedRun.naming(name) { try reader.play() })
-            found += reader.moments
-            tracks.append(reader.track)
-            absences += reader.absent.map { ($0, outcomes[outcomes.count - 1].from) }
-            directory = reader.directory
+        for (name, timeline, isStored) in parts {
+            do {
+                let lanes = try timeline.lanes(in: &directory)
+                found += try timeline.moments(in: lanes)
+                tracks.append(try timeline.track(in: lanes))
+                absences += try timeline.absent.map { (try lanes.of($0), timeline.from) }
+                outcomes.append(
+                    Outcome(
+                        node: directory.names[lanes.agent], from: timeline.from, to: timeline.to,
+                        inputs: timeline.inputs,
+                        difference: timeline.difference, storedBy: isStored ? timeline.release : nil))
+            } catch {
+                throw CheckpointError("\(name): \(error); replay it with release \(timeline.release)")
+            }
         }
         // At equal times, the events of one node keep their order.
         let order = found.indices.sorted { (found[$0].time, $0) < (found[$1].time, $1) }
@@ -114,7 +94,8 @@ extension RecordedRun.Outcome: CustomStringConvertible {
     package var description: String {
         let played =
             "\(node): \(inputs) inputs from \(WallClock.dated(from)) to \(WallClock.text(to)) UTC were replayed"
-        guard let difference else { return played + "; every effect is the same" }
+            + (storedBy.map { " when the bundle was written; only release \($0) can replay them again" } ?? "")
+        guard let difference else { return played + (storedBy == nil ? "; every effect is the same" : "") }
         return played + "\n\(node): the first difference is after \(difference)"
     }
 }

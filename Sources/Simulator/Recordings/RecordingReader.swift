@@ -13,13 +13,11 @@ struct RecordingReader {
     }
 
     private let recording: NodeRecording
-    private let node: Int
-    private(set) var directory: MemberDirectory
-    private(set) var moments: [RecordedRun.Moment] = []
-    /// The members that were dead or had left when the recording began.
-    private(set) var absent: [Int] = []
+    /// The node itself is the first member.
+    private var directory: MemberDirectory = MemberDirectory()
+    private var events: [Timeline.Event] = []
     /// What the node believed. Times are in nanoseconds since 1970.
-    private(set) var track: ClusterTrack
+    private var track: ClusterTrack = ClusterTrack(observer: 0)
     private var view: ClusterView?
     private var beganAt: UInt64 = 0
     private var picturedAt: UInt64 = 0
@@ -32,46 +30,43 @@ struct RecordingReader {
     private var lookedAt: UInt64 = 0
     private var groups: Set<GroupVersion> = []
 
-    init(_ recording: NodeRecording, _ directory: MemberDirectory) {
-        var directory = directory
+    init(_ recording: NodeRecording) {
         self.recording = recording
-        node = directory.number(of: recording.member, name: recording.name)
-        self.directory = directory
-        track = ClusterTrack(observer: node)
+        _ = directory.number(of: recording.member, name: recording.name)
     }
 
     /// Replays it to the end, or to the first difference.
-    mutating func play() throws -> RecordedRun.Outcome {
-        guard let first = recording.parts.first else { throw CheckpointError("the recording is empty") }
+    mutating func play() throws -> Timeline {
+        guard let first = recording.parts.first else { throw CheckpointError("nothing was recorded yet") }
         var player = try RecordingPlayer(recording)
         let view = player.node.view(at: first.beganAt)
         noteMembers(in: view)
         noteDirectives(in: view, at: recording.time(of: first.beganAt))
-        absent = view.members.filter { !$0.member.state.isPresent }.map { directory.number(of: $0.member.id) }
         beganAt = recording.time(of: first.beganAt)
+        var timeline = Timeline(release: recording.release, from: beganAt, to: recording.time(of: recording.endedAt))
+        timeline.absent = view.members.filter { !$0.member.state.isPresent }.map { directory.number(of: $0.member.id) }
         takePicture(of: view, at: beganAt)
         var last = first.beganAt
-        var outcome = RecordedRun.Outcome(
-            node: recording.name, from: recording.time(of: first.beganAt), to: recording.time(of: recording.endedAt),
-            inputs: 0)
         while let step = try player.next() {
-            outcome.inputs += 1
+            timeline.inputs += 1
             last = step.time
             let time = recording.time(of: step.time)
             note(player.effects, of: player.node, after: step, at: time)
             guard step.isSame else {
                 let effects = describe(player.effects)
-                outcome.difference =
+                timeline.difference =
                     "input \(step.number) at \(WallClock.text(time)), \(describe(step.input)): this program \(effects), "
                     + "but the agent did something else"
-                outcome.to = time
+                timeline.to = time
                 break
             }
         }
         if isViewStale { look(at: player.node, last, recording.time(of: last)) }
         takePicture(of: self.view ?? view, at: max(lookedAt, beganAt))
-        track.add([], at: outcome.to &+ 1)
-        return outcome
+        track.add([], at: timeline.to &+ 1)
+        (timeline.members, timeline.events, timeline.totals) = (directory.members, events, track.totals)
+        timeline.pictures = track.changes.map { Timeline.Picture(time: $0.time, member: $0.lane, node: $0.node) }
+        return timeline
     }
 
     // MARK: - What happened
@@ -80,26 +75,29 @@ struct RecordingReader {
         _ effects: borrowing ClusterEffects, of core: borrowing ClusterNode, after step: RecordingPlayer.Step,
         at time: UInt64
     ) {
-        let messages = message(of: step.input, at: time)
+        var (sender, message) = (Int?.none, UInt8?.none)
+        if case .datagram(let peer, let packet) = step.input {
+            (sender, message) = (directory.number(of: peer.id), packet.first)
+        }
         for event in effects.network.events {
             let member = event.member
-            append(
-                Transition(
-                    time: time, node: node, kind: .event(event.kind),
-                    subject: directory.number(of: member.id, name: member.name), state: member.state,
-                    incarnation: member.incarnation, viewSize: core.membership.presentCount, messages: messages))
+            events.append(
+                Timeline.Event(
+                    time: time, kind: event.kind.rawValue, subject: directory.number(of: member.id, name: member.name),
+                    state: "\(member.state)", incarnation: member.incarnation.rawValue,
+                    viewSize: core.membership.presentCount, sender: sender, message: message))
         }
         for accusation in effects.network.accusations {
-            append(
-                Transition(
-                    time: time, node: node, kind: .accused(by: directory.number(of: accusation.accuser)),
-                    subject: directory.number(of: accusation.subject), state: .suspect,
-                    incarnation: core.membership.member(accusation.subject)?.incarnation,
-                    viewSize: core.membership.presentCount, messages: messages))
+            events.append(
+                Timeline.Event(
+                    time: time, kind: "accused", subject: directory.number(of: accusation.subject), state: "suspect",
+                    incarnation: core.membership.member(accusation.subject)?.incarnation.rawValue,
+                    accuser: directory.number(of: accusation.accuser), viewSize: core.membership.presentCount,
+                    sender: sender, message: message))
         }
         if case .other(.command(.report(let reports))) = step.input { follow(reports, at: time) }
         if case .other(let input) = step.input, let words = input.orderWords {
-            append(Transition(time: time, node: node, kind: .ordered(words)))
+            events.append(Timeline.Event(time: time, kind: "ordered", text: words))
         }
         isViewStale = isViewStale || effects.viewChanged
         if isViewStale, time &- lookedAt >= RecordingReader.lookInterval { look(at: core, step.time, time) }
@@ -144,12 +142,8 @@ struct RecordingReader {
             let named = shown.directive.nodes.compactMap(directory.names.firstIndex)
             let words =
                 shown.directive.words + (shown.age < 10_000_000_000 ? "" : ", given at \(WallClock.dated(givenAt))")
-            append(Transition(time: time, node: node, kind: .ordered(words), others: named))
+            events.append(Timeline.Event(time: time, kind: "ordered", text: words, others: named))
         }
-    }
-
-    private mutating func append(_ transition: Transition) {
-        moments.append(RecordedRun.Moment(transition: transition, time: transition.time, node: node))
     }
 
     /// Records changes of a coordinator's plan.
@@ -157,10 +151,12 @@ struct RecordingReader {
         let moves = (view.plan?.moves ?? []).filter { !$0.state.isOver }.map(\.move)
         if let plan = view.plan {
             for move in moves where !planned.contains(move) {
-                append(Transition(time: time, node: node, kind: .planned(move.partition, plan.words(for: move))))
+                events.append(
+                    Timeline.Event(
+                        time: time, kind: "planned", partition: "\(move.partition)", text: plan.words(for: move)))
             }
         }
-        if moves.isEmpty, !planned.isEmpty { moments.append(RecordedRun.Moment(time: time, node: node)) }
+        if moves.isEmpty, !planned.isEmpty { events.append(Timeline.Event(time: time, kind: "plan-finished")) }
         planned = Set(moves)
     }
 
@@ -170,7 +166,7 @@ struct RecordingReader {
         guard reasons != holds else { return }
         holds = reasons
         let text = reasons.isEmpty ? "nothing" : reasons.joined(separator: ", ")
-        append(Transition(time: time, node: node, kind: .held(text)))
+        events.append(Timeline.Event(time: time, kind: "held", text: text))
     }
 
     /// Records changes of groups that the node's broker reports.
@@ -186,26 +182,14 @@ struct RecordingReader {
             text += "; index \(group.index), epoch \(group.epoch)"
             let learners = group.learners.map { directory.number(of: $0) }
             let members = group.voters.map { directory.number(of: $0) } + learners
-            append(
-                Transition(
-                    time: time, node: node, kind: .reconfigured(report.partition, text), others: members,
+            events.append(
+                Timeline.Event(
+                    time: time, kind: "reconfigured", partition: "\(report.partition)", text: text, others: members,
                     learners: learners))
         }
     }
 
     private func names(_ ids: [MemberID]) -> String { ids.map(directory.name).joined(separator: " ") }
-
-    /// The datagram that the node had just read. Its time of sending is not in the recording, so the time of arrival
-    /// stands for it.
-    private mutating func message(of input: RecordingPlayer.Input, at time: UInt64) -> [MessageRecord] {
-        guard case .datagram(let sender, let packet) = input else { return [] }
-        return [
-            MessageRecord(
-                from: directory.number(of: sender.id), to: node,
-                kind: packet.first.flatMap(MessageKind.init(rawValue:)), sentAt: time,
-                fate: .arrived(at: time))
-        ]
-    }
 
     // MARK: - In words
 

@@ -69,25 +69,6 @@ import Testing
         let key = try release.answer("/v1/keys", as: KeyExchangeRecord.self).key
         #expect("\(try release.keyring("rotated"))" == "keyring [\(key) primary]")
     }
-
-    /// Only the release that made a recording replays it. Any other release opens the bundle, and names the right one.
-    @Test(arguments: Release.all)
-    func aBundleIsReplayedOrItsReleaseIsNamed(release: Release) throws {
-        let (process, output) = (Process(), Pipe())
-        process.executableURL = URL(filePath: ProgramTests.program)
-        process.arguments = ["sim", "replay", "--recording", Recorded.path(release.file("bundle.json"))]
-        (process.standardOutput, process.standardError) = (output, output)
-        try process.run()
-        let last = String(decoding: output.fileHandleForReading.readDataToEndOfFile(), as: UTF8.self).suffix(500)
-        process.waitUntilExit()
-        if release.version == MusterVersion.current {
-            #expect(
-                process.terminationStatus == 0 && last.contains("every effect is the same"),
-                "a program that decides differently than \(release.commit) needs another MusterVersion: \(last)")
-        } else {
-            #expect(process.terminationStatus == 2 && last.contains("replay it with release \(release.version)"))
-        }
-    }
 }
 
 extension Release {

@@ -69,20 +69,25 @@ extension NodeRecording {
         return Array((NodeRecording.heading + release + "\n").utf8) + encoder.bytes
     }
 
+    /// The release that made the result of ``encoded()``.
+    package static func release(of bytes: [UInt8]) throws -> String {
+        guard bytes.starts(with: heading.utf8), let end = bytes.prefix(100).firstIndex(of: 10),
+            let release = String(validating: bytes[heading.utf8.count..<end], as: UTF8.self), release.isPrintable
+        else { throw CheckpointError("this is not a recording") }
+        return release
+    }
+
     /// Reads the result of ``encoded()``, which may be forged.
     ///
     /// - Parameter release: which release this is. A recording of another release is refused.
     package init(_ bytes: [UInt8], release: String) throws {
-        guard bytes.starts(with: NodeRecording.heading.utf8), let end = bytes.prefix(100).firstIndex(of: 10),
-            let recorder = String(validating: bytes[NodeRecording.heading.utf8.count..<end], as: UTF8.self),
-            recorder.isPrintable
-        else { throw CheckpointError("this is not a recording") }
+        let recorder = try NodeRecording.release(of: bytes)
         guard recorder == release else {
             throw CheckpointError(
                 "the recording is from release \(recorder), and this is release \(release), which may behave differently: "
                     + "replay it with release \(recorder)")
         }
-        let decoder = CheckpointDecoder(Array(bytes[(end + 1)...]))
+        let decoder = CheckpointDecoder(Array(bytes.drop { $0 != 10 }.dropFirst()))
         self.release = recorder
         member = try decoder.read()
         name = try decoder.read()

@@ -1,6 +1,7 @@
 import Foundation
 import MusterAPI
 import MusterClient
+import Simulator
 
 /// What an agent knows and what it received, in one file. The file holds no key, token or password.
 struct DebugBundle: Encodable {
@@ -20,6 +21,8 @@ struct DebugBundle: Encodable {
     var metrics: String
     /// What the node received last, for `muster sim replay --recording`; in JSON, as base64.
     var recording: Data?
+    /// What the recording shows, for releases that cannot replay it.
+    var timeline: Timeline?
 
     /// Asks an agent for everything.
     init(of client: MusterClient) async throws {
@@ -36,10 +39,17 @@ struct DebugBundle: Encodable {
         node = status.name
         takenAt = Date.now.formatted(Date.ISO8601FormatStyle())
     }
-}
 
-/// The part of a bundle that is replayed. Bundles of other releases decode, too; the recording names its release.
-struct RecordedBundle: Decodable {
-    var node: String
-    var recording: Data?
+    /// Replays the recording, and keeps the result.
+    ///
+    /// - Returns: what the bundle lacks, and why; nil if it has a timeline.
+    mutating func addTimeline() -> String? {
+        guard let recording else { return "a recording: 'log.recording' is 0" }
+        do {
+            timeline = try Timeline(replaying: Array(recording), release: release)
+            return nil
+        } catch {
+            return "a timeline: \(error)"
+        }
+    }
 }

@@ -10,7 +10,8 @@ struct DebugBundleCommand: AsyncParsableCommand {
         abstract: "Save the local agent's state and recent inputs to a file.",
         discussion: """
             The bundle contains members, partitions, plans, operations and metrics. It also has a recording of the agent's \
-            inputs, which covers a few hours in a small cluster. 'log.recording' sets the size of that buffer.
+            inputs, which covers a few hours in a small cluster. 'log.recording' sets the size of that buffer. The command \
+            replays them and saves the timeline too, so that later releases can show it.
 
             The file contains names, addresses and topics, but no keys, tokens or passwords.
 
@@ -38,7 +39,8 @@ struct DebugBundleCommand: AsyncParsableCommand {
     var agent: SocketOptions
 
     func run() async throws {
-        let bundle = try await agent.withClient { try await DebugBundle(of: $0) }
+        var bundle = try await agent.withClient { try await DebugBundle(of: $0) }
+        let lack = bundle.addTimeline()
         let text = try OutputFormat.json(bundle)
         if file == "-" { return Terminal.print(text) }
         let time = bundle.takenAt.filter { $0 != "-" && $0 != ":" }
@@ -49,6 +51,6 @@ struct DebugBundleCommand: AsyncParsableCommand {
         } catch {
             throw CommandFailure("\(error)", status: Exit.failure)
         }
-        Terminal.print("wrote \(path)" + (bundle.recording == nil ? ", without a recording: 'log.recording' is 0" : ""))
+        Terminal.print("wrote \(path)" + (lack.map { ", without \($0)" } ?? ""))
     }
 }

@@ -1,28 +1,45 @@
 import ArgumentParser
 import Cluster
-import Foundation
 import Glibc
 import InputDiagnostics
-import MusterAPI
 import MusterText
-import PlacementFiles
 import Simulator
 import SystemCalls
 
 extension SimReplay {
-    /// The largest bundle that is read, in bytes.
-    private static let sizeLimit = 1 << 30
-
-    /// Replays what agents have recorded.
+    /// Shows the timelines of bundles, and the contents of those that have none.
     func playRecordings() throws {
-        let files = try recording.map { (name: $0, bytes: try SimReplay.read($0)) }
+        let bundles = try recording.map(SavedBundle.init)
         SimReplay.explainTraps()
+        var parts: [(name: String, timeline: Timeline, isStored: Bool)] = []
+        for bundle in bundles {
+            switch try bundle.past() {
+            case .replayed(let timeline): parts.append((bundle.path, timeline, false))
+            case .stored(let timeline): parts.append((bundle.path, timeline, true))
+            case .unknown(let reason): try outline(bundle, because: reason)
+            }
+        }
+        guard !parts.isEmpty else { return }
         let run: RecordedRun
         do {
-            run = try RecordedRun(files, release: MusterVersion.current)
+            run = try RecordedRun(parts)
         } catch {
             throw CommandFailure("\(error)", status: Exit.usage)
         }
+        try show(run)
+    }
+
+    private func outline(_ bundle: SavedBundle, because reason: String) throws {
+        guard html == nil, svg == nil else {
+            throw CommandFailure(
+                "\(bundle.path) cannot be drawn: \(reason). Without --html and --svg, this release shows its contents",
+                status: Exit.usage)
+        }
+        Terminal.print(try json ? BundleOutline.json(of: bundle) : BundleOutline.text(of: bundle))
+        Terminal.say("muster: \(bundle.path) shows only one moment: \(reason)".printable)
+    }
+
+    private func show(_ run: RecordedRun) throws {
         if let unknown = node.first(where: { !run.names.contains($0) }) {
             throw CommandFailure("there is no node '\(unknown)' in the recordings", status: Exit.usage)
         }
@@ -47,27 +64,11 @@ extension SimReplay {
             return try sealing.read(path)
         } catch {
             // A pipe can be read only once.
-            guard FileStatus(of: path)?.kind == .file, (try? Self.read(path)) != nil else { throw error }
+            guard FileStatus(of: path)?.kind == .file, (try? SavedBundle(path: path)) != nil else { throw error }
             throw CommandFailure(
                 "\(path) is a recording, not a scenario; use: muster sim replay --recording \(ShellWord.quoted(path))",
                 status: Exit.usage)
         }
-    }
-
-    private static func read(_ path: String) throws -> [UInt8] {
-        let data: Data
-        do {
-            data = try InputFile(path, limit: sizeLimit).data
-        } catch {
-            throw CommandFailure("\(error)", status: Exit.usage)
-        }
-        guard let bundle = try? JSONDecoder().decode(RecordedBundle.self, from: data) else {
-            throw CommandFailure("\(path) was not written by 'muster debug bundle'", status: Exit.usage)
-        }
-        guard let bytes = bundle.recording else {
-            throw CommandFailure("\(path) has no recording: 'log.recording' was 0", status: Exit.usage)
-        }
-        return Array(bytes)
     }
 
     /// Prints a message if the replay crashes. A damaged recording can hold an impossible state, on which the core traps as on a bug.

@@ -14,7 +14,8 @@ struct SimReplay: ParsableCommand {
             faults, suspicions, deaths, plans and copies. Open the file in a browser. --svg draws only the timeline.
 
             --recording replays bundles from 'muster debug bundle' by feeding the recorded inputs to this binary. Times are in \
-            UTC, from the hosts' clocks. If a node now behaves differently, the output shows where.
+            UTC, from the hosts' clocks. If a node now behaves differently, the output shows where. Of another release's bundle, \
+            it shows the stored timeline, or the contents if there is none.
 
             SYMBOLS
               >  started    #  crashed    <  ended      =  timeline, or an operation
