@@ -32,12 +32,12 @@ extension RecordedRun {
         for (index, mark) in history.marks.enumerated() where mark.isFalse {
             history.marks[index].isFalse = isRecorded(mark.lane, at: start &+ mark.from)
         }
-        history.breaches = outcomes.compactMap { outcome in
+        history.breaches = zip(agents, outcomes).compactMap { lane, outcome in
             outcome.difference.map { difference in
                 History.Breach(
                     name: outcome.node, detail: "the first difference is after \(difference)",
                     time: outcome.to &- start,
-                    lanes: directory.names.firstIndex(of: outcome.node).map { [$0] } ?? [], knowledge: [])
+                    lanes: [lane], knowledge: [])
             }
         }
         return history
@@ -45,11 +45,12 @@ extension RecordedRun {
 
     /// The operators' orders. One that several agents have heard of counts once.
     private func orders(until end: UInt64) -> [History.Fault] {
-        var orders: [History.Fault] = []
+        var (orders, latest) = ([History.Fault](), [String: UInt64]())
         for transition in moments.compactMap(\.transition) {
             guard case .ordered(let text) = transition.kind else { continue }
             let time = min(end, transition.time &- start)
-            if let same = orders.last(where: { $0.text == text }), time &- same.from < 10_000_000_000 { continue }
+            if let same = latest[text], time &- same < 10_000_000_000 { continue }
+            latest[text] = time
             orders.append(History.Fault(text: text, lanes: transition.others, from: time, to: time))
         }
         return orders

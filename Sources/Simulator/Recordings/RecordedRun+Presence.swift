@@ -4,7 +4,7 @@ import SWIM
 extension RecordedRun {
     /// Whether a member has a recording of a moment, in nanoseconds since 1970.
     func isRecorded(_ member: Int, at time: UInt64) -> Bool {
-        outcomes.contains { $0.node == directory.names[member] && $0.from <= time && time <= $0.to }
+        zip(agents, outcomes).contains { $0 == member && $1.from <= time && time <= $1.to }
     }
 
     /// The times of which a member has no recording. It is drawn as not running only while the recorded agents saw it as
@@ -13,8 +13,10 @@ extension RecordedRun {
     /// - Parameter end: the end of the last recording, from ``start`` like the spans.
     func gaps(until end: UInt64) -> [History.Span] {
         // By member: when the others' belief changed. Nil stands for the bounds of its own recordings.
-        var changes = directory.names.map { name in
-            outcomes.filter { $0.node == name }.flatMap { [$0.from, $0.to] }.map { (time: $0, isGone: Bool?.none) }
+        var changes = directory.names.indices.map { member in
+            zip(agents, outcomes).flatMap { $0 == member ? [$1.from, $1.to] : [] }.map {
+                (time: $0, isGone: Bool?.none)
+            }
         }
         for (member, time) in absences { changes[member].append((time, true)) }
         for transition in moments.compactMap(\.transition) {

@@ -28,6 +28,8 @@ package struct RecordedRun: Sendable {
     }
 
     package private(set) var outcomes: [Outcome] = []
+    /// The lane of each outcome's agent. A name does not tell it, because a new identity can reuse the name.
+    private(set) var agents: [Int] = []
     private(set) var directory = MemberDirectory()
     /// In the order of time. Times are in nanoseconds since 1970.
     private(set) var moments: [Moment] = []
@@ -47,7 +49,9 @@ package struct RecordedRun: Sendable {
         for (name, timeline, isStored) in parts {
             do {
                 let lanes = try timeline.lanes(in: &directory)
-                found += try timeline.moments(in: lanes)
+                // Two bundles of one agent can overlap.
+                found += try timeline.moments(in: lanes).filter { !isRecorded(lanes.agent, at: $0.time) }
+                agents.append(lanes.agent)
                 tracks.append(try timeline.track(in: lanes))
                 absences += try timeline.absent.map { (try lanes.of($0), timeline.from) }
                 outcomes.append(
@@ -56,7 +60,7 @@ package struct RecordedRun: Sendable {
                         inputs: timeline.inputs,
                         difference: timeline.difference, storedBy: isStored ? timeline.release : nil))
             } catch {
-                throw CheckpointError("\(name): \(error); replay it with release \(timeline.release)")
+                throw CheckpointError("\(name): \(error)")
             }
         }
         // At equal times, the events of one node keep their order.
@@ -67,8 +71,8 @@ package struct RecordedRun: Sendable {
     /// When the first recording begins, in nanoseconds since 1970.
     var start: UInt64 { outcomes.map(\.from).min() ?? 0 }
 
-    /// Whether all replays had the recorded effects.
-    package var isSame: Bool { outcomes.allSatisfy { $0.difference == nil } }
+    /// Whether all replays of this program had the recorded effects.
+    package var isSame: Bool { outcomes.allSatisfy { $0.difference == nil || $0.storedBy != nil } }
 
     /// The names of all members that occur.
     package var names: [String] { directory.names }
@@ -89,13 +93,13 @@ package struct RecordedRun: Sendable {
     }
 }
 
-extension RecordedRun.Outcome: CustomStringConvertible {
-    /// A line for people.
-    package var description: String {
+extension RecordedRun.Outcome {
+    /// One or two lines for people.
+    package var lines: [String] {
         let played =
             "\(node): \(inputs) inputs from \(WallClock.dated(from)) to \(WallClock.text(to)) UTC were replayed"
             + (storedBy.map { " when the bundle was written; only release \($0) can replay them again" } ?? "")
-        guard let difference else { return played + (storedBy == nil ? "; every effect is the same" : "") }
-        return played + "\n\(node): the first difference is after \(difference)"
+        guard let difference else { return [played + (storedBy == nil ? "; every effect is the same" : "")] }
+        return [played, "\(node): the first difference is after \(difference)"]
     }
 }

@@ -55,7 +55,7 @@ struct RecordingReader {
             guard step.isSame else {
                 let effects = describe(player.effects)
                 timeline.difference =
-                    "input \(step.number) at \(WallClock.text(time)), \(describe(step.input)): this program \(effects), "
+                    "input \(step.number) at \(WallClock.text(time)), \(describe(step.input)): the replay \(effects), "
                     + "but the agent did something else"
                 timeline.to = time
                 break

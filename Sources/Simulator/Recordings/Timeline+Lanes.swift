@@ -1,9 +1,10 @@
+import MusterText
 import Placement
 import SWIM
 
 /// A timeline's part of a ``RecordedRun``, in which each member has one lane. The timeline may be forged.
 extension Timeline {
-    private static let damage: CheckpointError = CheckpointError("the timeline is damaged")
+    private static let damage: CheckpointError = CheckpointError("the timeline is damaged, or has a later format")
 
     /// The lanes of one timeline's members.
     struct Lanes {
@@ -19,9 +20,12 @@ extension Timeline {
 
     /// Adds the first `count` members to a directory.
     func lanes(in directory: inout MemberDirectory, count: Int = .max) throws -> Lanes {
-        guard !members.isEmpty, from <= to, to < UInt64(Int64.max) else { throw Timeline.damage }
+        guard format == 1, release.isPrintable, !members.isEmpty, from <= to, to < UInt64(Int64.max) else {
+            throw Timeline.damage
+        }
         let numbers = try members.prefix(count).map { member in
-            guard let id = MemberID(member.id) else { throw Timeline.damage }
+            guard let id = MemberID(member.id), member.name.map({ SWIM.Member.isValidName(Array($0.utf8)) }) ?? true
+            else { throw Timeline.damage }
             let number = directory.number(of: id, name: member.name)
             directory.place(number, in: member.place)
             return number

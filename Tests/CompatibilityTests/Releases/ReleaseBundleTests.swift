@@ -56,18 +56,42 @@ import Testing
         let shown = try replay(Recorded.path("timeline/bundle.json"), "--json")
         let expected = try Recorded.lines("timeline/events.txt")
         #expect(shown.status == 0 && shown.output.split(separator: "\n").dropLast().map(String.init) == expected)
+        let page = try RecordedCopy("timeline/events.txt")
+        defer { page.remove() }
+        #expect(try replay(Recorded.path("timeline/bundle.json"), "--html", page.path + ".html").status == 0)
+        let drawn = try String(contentsOfFile: page.path + ".html", encoding: .utf8)
+        for kind in ["copy", "plan", "hold", "died"] { #expect(drawn.contains(#""kind":"\#(kind)""#)) }
     }
 
-    @Test(arguments: [
-        (#""subject":1"#, #""subject":99"#), (#""member":1"#, #""member":-1"#), (#""kind":"died""#, #""kind":"x""#),
-    ])
-    func aDamagedTimelineIsNamed(text: String, damaged: String) throws {
+    /// Replays the recorded timeline with one text replaced, after the unchanged one if `twice` is set.
+    private func replay(replacing text: String, with other: String, twice: Bool = false) throws -> (
+        status: Int32, output: String, errors: String
+    ) {
         let copy = try RecordedCopy("timeline/bundle.json")
         defer { copy.remove() }
         let bundle = try Recorded.text("timeline/bundle.json")
         try #require(bundle.contains(text))
-        try bundle.replacing(text, with: damaged).write(toFile: copy.path, atomically: false, encoding: .utf8)
-        let shown = try replay(copy.path)
-        #expect(shown.status == 2 && shown.errors.contains("the timeline is damaged"), "\(shown.errors)")
+        try bundle.replacing(text, with: other).write(toFile: copy.path, atomically: false, encoding: .utf8)
+        return try twice ? replay(Recorded.path("timeline/bundle.json"), "--recording", copy.path) : replay(copy.path)
+    }
+
+    @Test func aTimelineNeedsNoRecording() throws {
+        let shown = try replay(replacing: #""recording":"#, with: #""release":"#)
+        #expect(shown.status == 0 && shown.output.contains("x died"), "\(shown.errors)")
+    }
+
+    @Test func overlappingBundlesShowAnEventOnce() throws {
+        let shown = try replay(replacing: #""inputs":"#, with: #""inputs":1"#, twice: true)
+        #expect(shown.output.components(separatedBy: "x died").count == 2)
+    }
+
+    @Test(arguments: [
+        (#""subject":1"#, #""subject":99"#), (#""member":1"#, #""member":-1"#), (#""kind":"died""#, #""kind":"x""#),
+        (#""format":1"#, #""format":2"#), (#""name":"n2""#, #""name":"\u001b""#),
+    ])
+    func aDamagedTimelineIsNamed(text: String, damaged: String) throws {
+        let shown = try replay(replacing: text, with: damaged)
+        #expect(
+            shown.errors.contains("its timeline is damaged") && shown.output.hasPrefix("node: n1"), "\(shown.errors)")
     }
 }

@@ -24,7 +24,10 @@ enum BundleOutline {
     }
 
     private static func contents(of bundle: SavedBundle) throws -> [String: Any] {
-        let contents = try JSONSerialization.jsonObject(with: bundle.json) as? [String: Any] ?? [:]
+        guard let contents = try? JSONSerialization.jsonObject(with: bundle.json) as? [String: Any] else {
+            throw CommandFailure(
+                "\(bundle.path) is damaged: a number or a text in it is not valid JSON", status: Exit.usage)
+        }
         return contents.filter { $0.key != "recording" }
     }
 

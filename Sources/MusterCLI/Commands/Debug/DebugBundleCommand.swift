@@ -40,17 +40,26 @@ struct DebugBundleCommand: AsyncParsableCommand {
 
     func run() async throws {
         var bundle = try await agent.withClient { try await DebugBundle(of: $0) }
-        let lack = bundle.addTimeline()
-        let text = try OutputFormat.json(bundle)
-        if file == "-" { return Terminal.print(text) }
         let time = bundle.takenAt.filter { $0 != "-" && $0 != ":" }
         let path = file ?? "muster-\(bundle.node)-\(time).json"
+        // The evidence is saved first, in case the replay crashes or is interrupted.
+        if path != "-" { try write(bundle, to: path) }
+        let lack = bundle.addTimeline()
+        guard path != "-" else {
+            if let lack { Terminal.say("muster: the bundle is without \(lack)") }
+            return Terminal.print(try OutputFormat.json(bundle))
+        }
+        if lack == nil { try write(bundle, to: path) }
+        Terminal.print("wrote \(path)" + (lack.map { ", without \($0)" } ?? ""))
+    }
+
+    private func write(_ bundle: DebugBundle, to path: String) throws {
+        let text = try OutputFormat.json(bundle)
         do throws(FileError) {
             // Readable for its owner alone, because the file describes the whole cluster.
             try Files.replace(path, with: Array("\(text)\n".utf8))
         } catch {
             throw CommandFailure("\(error)", status: Exit.failure)
         }
-        Terminal.print("wrote \(path)" + (lack.map { ", without \($0)" } ?? ""))
     }
 }

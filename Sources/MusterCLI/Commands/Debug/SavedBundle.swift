@@ -8,6 +8,7 @@ struct SavedBundle {
     /// The keys that a replay needs.
     private struct Keys: Decodable {
         var node: String
+        var release: String?
         var recording: Data?
     }
 
@@ -29,7 +30,8 @@ struct SavedBundle {
         } catch {
             throw CommandFailure("\(error)", status: Exit.usage)
         }
-        guard let keys = try? JSONDecoder().decode(Keys.self, from: json) else {
+        guard let keys = try? JSONDecoder().decode(Keys.self, from: json), keys.release != nil || keys.recording != nil
+        else {
             throw CommandFailure("\(path) was not written by 'muster debug bundle'", status: Exit.usage)
         }
         recording = keys.recording.map { Array($0) }
@@ -47,20 +49,26 @@ struct SavedBundle {
 
     /// Replays the recording if this release made it, and otherwise reads the stored timeline.
     func past() throws -> Past {
-        guard let recording else { return .unknown("it has no recording, because 'log.recording' was 0") }
-        let release: String
-        do {
-            release = try Timeline.release(of: recording)
-            if release == MusterVersion.current {
-                return .replayed(try Timeline(replaying: recording, release: release))
+        var advice = "it has no recording either"
+        if let recording {
+            do {
+                let release = try Timeline.release(of: recording)
+                if release == MusterVersion.current {
+                    return .replayed(try Timeline(replaying: recording, release: release))
+                }
+                advice = "to see its events, replay it with release \(release)"
+            } catch {
+                throw CommandFailure("\(path): \(error)", status: Exit.usage)
             }
-        } catch {
-            throw CommandFailure("\(path): \(error)", status: Exit.usage)
         }
-        let advice = "to see its events, replay it with release \(release)"
-        guard let stored = try? JSONDecoder().decode(Stored.self, from: json) else {
+        do {
+            guard let timeline = try JSONDecoder().decode(Stored.self, from: json).timeline else {
+                return .unknown("it has no timeline; \(advice)")
+            }
+            _ = try RecordedRun([(path, timeline, true)])
+            return .stored(timeline)
+        } catch {
             return .unknown("its timeline is damaged, or has a later format; \(advice)")
         }
-        return stored.timeline.map(Past.stored) ?? .unknown("it has no timeline; \(advice)")
     }
 }

@@ -53,7 +53,8 @@ extension SimReplay {
             }
         }
         for outcome in run.outcomes {
-            Terminal.print(json ? try OutputFormat.json(outcome, isPretty: false) : outcome.description.printable)
+            let text = outcome.lines.map(\.printable).joined(separator: "\n")
+            Terminal.print(json ? try OutputFormat.json(outcome, isPretty: false) : text)
         }
         if !run.isSame { throw ExitCode(Exit.failure) }
     }
