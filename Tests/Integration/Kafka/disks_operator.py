@@ -39,6 +39,7 @@ class Operator:
         """Runs a command that empties and cordons disks, and repeats it for as long as it has advice on their cordons."""
         printed = self.run(*words, status=status)
         while kafka_cordons.follow_advice(self.kafka, printed):
+            self.run("health", "--wait", "2m")       # agents see the restarted broker only at their next poll
             printed = self.run(*words, status=status)
         if working := self.kafka.directories(*(disk for disk in disks if disk not in self.kafka.failed)):
             found = log_dirs.describe(self.kafka, name)
