@@ -14,15 +14,15 @@ extension Scenario.BrokerModel {
         var burst: UInt64 = 0
         /// Whether the broker's version is unsafe for moves between disks.
         var isUnsafe: Bool = false
-        /// Whether the first two are directories on one file system.
-        var areShared: Bool = false
+        /// How many pairs of them, from the first on, are directories on one file system.
+        var sharedPairs: Int = 0
 
         static func path(of disk: Int) -> String { "/d\(disk + 1)" }
 
         func disk(at path: String) -> Int? { sizes.indices.first { Self.path(of: $0) == path } }
 
         /// The disk that stands for the file system of another.
-        func volume(of disk: Int) -> Int { areShared && disk == 1 ? 0 : disk }
+        func volume(of disk: Int) -> Int { disk / 2 < sharedPairs ? disk - disk % 2 : disk }
     }
 }
 

@@ -23,7 +23,12 @@ extension ScenarioParser {
         }
         disks.deletesAfter = try reader.duration("deletes_after") ?? disks.deletesAfter
         disks.burst = try reader.duration("burst") ?? 0
-        (disks.isUnsafe, disks.areShared) = (try reader.flag("unsafe") ?? false, try reader.flag("shared") ?? false)
+        disks.isUnsafe = try reader.flag("unsafe") ?? false
+        if let pairs = try? reader.integer("shared", in: 0...32) {
+            disks.sharedPairs = pairs
+        } else if try reader.flag("shared") == true {
+            disks.sharedPairs = 1
+        }
         scenario.brokers.disks = disks
         scenario.brokers.disk = disks.sizes.indices.reduce(0) {
             $0 + (disks.volume(of: $1) == $1 ? disks.sizes[$1] : 0)

@@ -532,7 +532,7 @@ struct PolledBroker: Codable {
             switch other.condition {
             case .inSync: report.inSync.append(id)
             case .catchingUp: peers.behind.append(id)
-            // Earlier adapters may mean that they do not know how far a member is.
+            // The adapter may mean that it does not know how far a member is.
             case .unknown: peers.omitted.append(id)
             case .unreached, .failed: peers.unreached.append(id)
             }

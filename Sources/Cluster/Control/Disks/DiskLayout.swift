@@ -131,8 +131,9 @@ struct DiskLayout {
         }
         for replica in replicas { count(replica.bytes - replica.missing, replica.missing, on: replica.disk) }
         for copy in report.copies { count(copy.bytes, remainder(of: copy), on: copy.target) }
+        let systems: [Int] = report.fileSystems(holding: held)
         volumes = disks.indices.map { disk in
-            disks.indices.first { disks[$0].state == .open && ($0 == disk || isShared($0, disk, held: held)) } ?? disk
+            disks.indices.first { disks[$0].state == .open && systems[$0] == systems[disk] } ?? disk
         }
         for disk in disks.indices where volumes[disk] != disk {
             (held[volumes[disk]], coming[volumes[disk]]) = (
@@ -142,18 +143,6 @@ struct DiskLayout {
         }
         unlisted = disks.indices.map { disks[$0].used - min(disks[$0].used, held[volumes[$0]]) }
         for disk in disks.indices { disks[disk].used += coming[volumes[disk]] }
-    }
-
-    /// Whether two directories share their space: they have one device, or they report the same space, and that has the
-    /// replicas of both. Only the latter shows from another host, and for subvolumes.
-    private func isShared(_ one: Int, _ other: Int, held: [UInt64]) -> Bool {
-        if let device = report.list[one].device, device == report.list[other].device { return true }
-        let (first, second): (DiskUse, DiskUse) = (disks[one], disks[other])
-        // The broker measures one after the other.
-        let slack: UInt64 = min(16 << 20, first.capacity / 200)
-        let both: UInt64 = held[one] + held[other]
-        return first.capacity == second.capacity && max(first.used, second.used) - min(first.used, second.used) <= slack
-            && both > slack && first.used >= both - both / 10
     }
 
     // MARK: - Reading

@@ -29,6 +29,9 @@ package struct DiskPlan: Sendable {
             guard let volume = layout.disk(at: move.target).map({ layout.volumes[$0] }) else { continue }
             after[volume].used = min(after[volume].used + move.bytes, 1 << 53)
         }
+        for disk in after.indices where layout.volumes[disk] != disk {
+            after[disk].used = after[layout.volumes[disk]].used
+        }
     }
 
     /// Empties the disks that are being drained.

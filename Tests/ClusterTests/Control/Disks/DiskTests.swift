@@ -141,6 +141,32 @@ import Testing
         #expect(BrokerDisks.unguidedRooms(of: brokers, in: look) == [.init(capacity: 2_000_000, free: 1_800_000)])
     }
 
+    /// Balanced file systems report nearly the same space, and any two of their directories would fit into it.
+    @Test(arguments: 0..<20 as Range<UInt64>) func equallyFullFileSystemsStayApart(seed: UInt64) {
+        var random = RandomGenerator(seed: seed)
+        let systems = (0..<2 + Int(seed % 4)).flatMap { [$0, $0, $0] }.map { (random.next(), $0) }.sorted(by: <).map(
+            \.1)
+        let report = BrokerDisks(
+            systems.enumerated().map {
+                BrokerDisks.Disk(path: "\($0)", capacity: 1_000_000_000, free: 400_000_000 - UInt64($1) * 100_000)
+            })
+        let found = report.fileSystems(holding: systems.map { _ in 200_000_000 })
+        #expect(found.map { found.firstIndex(of: $0) } == systems.map { systems.firstIndex(of: $0) })
+    }
+
+    @Test func aPlanShowsTheSameUseForDirectoriesOnOneFileSystem() {
+        let disks = ["a", "b"].map { path in
+            var disk = BrokerDisks.Disk(path: path, capacity: 1_000, free: 900)
+            disk.device = 7
+            return disk
+        }
+        let layout = DiskLayout.all(
+            of: [("1", BrokerDisks(disks))], in: Look(Look.Heading(node: "1"), groups: []), draining: [])[0]
+        let move = DiskMove(partition: PartitionID(topic: "t", index: 0), source: nil, target: "b", bytes: 800)
+        let plan = DiskPlan([move], in: layout, without: [])
+        #expect(plan.after.map(\.used) == [900, 900] && plan.obstacle?.contains("over 85 % full") == true)
+    }
+
     @Test func thirtyDisksSurviveTheWire() throws {
         var attributes = NodeAttributes(domain: ["eu-west-1", "eu-west-1a"], tags: [.init(key: "tier", value: "hot")])
         var list = (1...30).map { number in
