@@ -49,6 +49,9 @@ class Trial:
         left = set(places.values()) & set(self.kafka.directories(*emptied))
         expect("the replicas", (len(places), left), (2 * len(self.kafka.queues), set()))
 
+    def is_at_rest(self) -> bool:
+        return not log_dirs.leftovers(self.kafka, NAMES) and "throttled" not in str(self.kafka.group_settings("n1"))
+
     def are_even(self) -> bool:
         return all(abs(each - sum(percents) / len(percents)) <= 5 for percents in map(self.kafka.percents, NAMES) for each in percents)
 
@@ -133,7 +136,9 @@ class Trial:
         disk = self.kafka.disks("n3")[2]
         self.kafka.fail("n3", disk)
         steps = operator.drain("n3", [disk], *options)
-        wait_until("the throttles to go", lambda: "throttled" not in str(self.kafka.group_settings("n1")), 30 if operator.agents else 0)
+        if operator.agents:
+            # The drain before this one has filled a disk of n2 to 85 %. Writes take it beyond that, and the agents relieve it.
+            wait_until("the agents' moves and throttles to end", self.is_at_rest, 120)
         self.expect_rest(disk)
         operator.follow(steps, "n3", disk, successor)
         wait_until("even disks", self.are_even, 480 if operator.agents else self.kafka.deletes_after + 30)
