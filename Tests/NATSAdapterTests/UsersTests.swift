@@ -47,6 +47,13 @@ import Testing
         #expect(file.accounts.mapValues(\.login?.password) == ["APP": "p w"])
     }
 
+    @Test func utf16IsNamed() {
+        let error = #expect(throws: (any Error).self) {
+            try UsersFile(path: "f", bytes: "nats://sys:pw@h\n".utf8.flatMap { [$0, 0] })
+        }
+        #expect(error.map { "\($0)" }?.contains("UTF-16") == true)
+    }
+
     @Test(arguments: [
         "nats://sys:secret", "nats://sys:secret#9@h", "secret", "nats://h\nnats://app:secret@h",
         "nats://h\nnats://app:secret word@h", "nats://h\nsecret", "nats://secret",

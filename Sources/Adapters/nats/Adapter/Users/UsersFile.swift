@@ -17,6 +17,7 @@ struct UsersFile {
     private(set) var accounts: [String: Entry] = [:]
 
     init(path: String, bytes: [UInt8]) throws(Failure) {
+        guard !bytes.contains(0) else { throw Failure("\(path) looks like UTF-16: save it as UTF-8") }
         let content = bytes.starts(with: [0xEF, 0xBB, 0xBF]) ? bytes.dropFirst(3) : bytes[...]
         let lines = content.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false).enumerated()
             .map { (place: "line \($0 + 1) of \(path)", bytes: $1.trimmed) }
