@@ -53,7 +53,7 @@ extension SystemTests {
             let later = try files.flatMap { ["--recording", try Self.copy(ofBundle: $0, asOfRelease: "0.0.1")] }
             let replayed = try await Program.run(["sim", "replay"] + recordings)
             let stored = try await Program.run(["sim", "replay"] + later)
-            #expect(stored.status == 0 && stored.output.contains("can replay them again"), "\(stored)")
+            #expect(stored.status == 0 && stored.output.contains("when it wrote the bundle"), "\(stored)")
             #expect(
                 stored.output.split(separator: "\n").dropLast(3) == replayed.output.split(separator: "\n").dropLast(3))
             let laterPage = cluster.path("later.html")

@@ -98,7 +98,9 @@ extension RecordedRun.Outcome {
     package var lines: [String] {
         let played =
             "\(node): \(inputs) inputs from \(WallClock.dated(from)) to \(WallClock.text(to)) UTC were replayed"
-            + (storedBy.map { " when the bundle was written; only release \($0) can replay them again" } ?? "")
+            + (storedBy.map {
+                " by release \($0) when it wrote the bundle; another replay needs that release and the recording"
+            } ?? "")
         guard let difference else { return [played + (storedBy == nil ? "; every effect is the same" : "")] }
         return [played, "\(node): the first difference is after \(difference)"]
     }
