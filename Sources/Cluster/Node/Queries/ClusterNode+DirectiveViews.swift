@@ -24,6 +24,8 @@ extension ClusterNode {
         var records = orders.directives.records.filter { $0.directive != nil }
         guard !records.isEmpty else { return [] }
         records.sort { $0.stamp != $1.stamp ? $0.stamp < $1.stamp : $0.subject < $1.subject }
+        // That no partition names a node proves nothing before this node has heard of the partitions.
+        let fewestLeft = mayLackReplicas(unshown: unshown, at: now) ? 1 : 0
         var active: [DirectiveView] = []
         var void: [DirectiveView] = []
         var index = 0
@@ -38,10 +40,11 @@ extension ClusterNode {
             index += group.count
             guard let directive = first.directive else { continue }
             var view = view(
-                of: group.first { $0.isActive } ?? first, directive, partitions: partitions, lacking: unshown, at: now)
+                of: group.first { $0.isActive } ?? first, directive, partitions: partitions, lacking: unshown,
+                fewestLeft: fewestLeft, at: now)
             if first.lost != nil, view.state == .active {
                 let lost = group.compactMap { $0.isActive ? $0.lost : nil }
-                view.left = ClusterNode.count(lost, in: partitions)
+                view.left = max(fewestLeft, ClusterNode.count(lost, in: partitions))
                 if view.left == 0 { view.state = .done }
             }
             guard view.state == .void else {
@@ -54,6 +57,15 @@ extension ClusterNode {
             if !view.isForgotten { void.append(view) }
         }
         return active + void.suffix(ClusterNode.mostVoid)
+    }
+
+    /// Whether others may know of replicas that this node has not heard of since its start.
+    private func mayLackReplicas(unshown: [MemberID], at now: Instant) -> Bool {
+        let hasCompared = replication.comparison.hasAgreed
+        // Some brokers never report, and updates may never end.
+        guard patience(at: now) > 0 else { return !hasCompared && membership.presentCount == 1 && coordinator == nil }
+        let isOnlyMember = coordinator != nil && membership.members.count == 1
+        return !hasCompared && !isOnlyMember || lacksReports || !unshown.isEmpty
     }
 
     /// How many groups a node's broker has that Muster does not see or does not report.
@@ -80,7 +92,7 @@ extension ClusterNode {
 
     private func view(
         of record: DirectiveEntry, _ directive: Directive, partitions: [PartitionView], lacking unshown: [MemberID],
-        at now: Instant
+        fewestLeft: Int, at now: Instant
     ) -> DirectiveView {
         var view = DirectiveView(
             directive: directive, author: record.author, age: record.age(at: now),
@@ -91,8 +103,9 @@ extension ClusterNode {
         case .drain(let name, _), .replace(let name, _):
             let ids = membership.members.filter { $0.name == name }.map(\.id)
             view.left = partitions.indices.count { partitions[$0].replicas.contains { ids.contains($0.member) } }
-            let isUnknown = isUnheard(name) || ids.contains(where: unshown.contains)
-            view.left = max(view.left, unreportedGroups(of: name), isUnknown ? 1 : 0)
+            let isUnknown =
+                isUnheard(name) || ids.contains(where: unshown.contains) || ids.isEmpty && patience(at: now) > 0
+            view.left = max(view.left, unreportedGroups(of: name), isUnknown ? 1 : fewestLeft)
             if view.left == 0 { view.state = .done }
         case .maintenance(let name, _):
             if record.remaining(at: now) == 0 {
@@ -104,6 +117,7 @@ extension ClusterNode {
                 view.left = partitions.indices.count { index in
                     partitions[index].group.map { $0.voters.count > 1 && $0.leader.map(ids.contains) ?? false } ?? false
                 }
+                view.left = max(view.left, fewestLeft)
             }
         case .cordon, .uncordon, .pause, .resume, .cancel, .rollback, .confirm: break
         }

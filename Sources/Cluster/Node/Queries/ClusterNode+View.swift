@@ -224,7 +224,7 @@ extension ClusterNode {
     }
 
     /// What is left of ``ClusterConfiguration/reportPatience`` since this node has joined.
-    private func patience(at now: Instant) -> Nanoseconds {
+    func patience(at now: Instant) -> Nanoseconds {
         guard let own = membership.slot(of: local) else { return 0 }
         return configuration.reportPatience - min(configuration.reportPatience, now - membership.stateSince(at: own))
     }

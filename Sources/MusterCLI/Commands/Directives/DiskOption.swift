@@ -80,7 +80,10 @@ struct DiskOption: ParsableArguments {
     /// Until the broker reports that, the preflight of the next operation places no replica there.
     func areOpenSoon(on name: String, _ client: MusterClient) async throws -> Bool {
         let deadline = ContinuousClock.now + .seconds(15)
-        while try await disks(of: name, client).contains(where: { ["cordoned", "draining"].contains($0.state) }) {
+        // An agent that has just started reports no disks.
+        while try await disks(of: name, client).count(where: { !["cordoned", "draining"].contains($0.state) })
+            < Set(paths).count
+        {
             guard .now < deadline else { return false }
             try await Task.sleep(for: .milliseconds(200))
         }

@@ -31,7 +31,8 @@ struct Resizing: Sendable {
         try await TopicWait(client: client, limit: limit).until { status -> ResizeRecord? in
             guard let record = try await shown() else {
                 let moves = (status.moves?.waiting ?? 0) + (status.moves?.running ?? 0)
-                return status.knownFaults.allSatisfy { $0.needsOperator == true } && moves == 0 ? order : nil
+                guard moves == 0, PlanVerdict(status) != .stale else { return nil }
+                return status.knownFaults.allSatisfy { $0.needsOperator == true } ? order : nil
             }
             guard record.replicas == order.replicas else {
                 throw CommandFailure("another operation has superseded the change to \(wish)", status: Exit.refused)
