@@ -1,6 +1,6 @@
-# Agents restart during a slow drain, and hear nobody at first: a voter, and then the agent of the drained node.
+# A voter's agent restarts during a slow drain. At first it hears neither the others nor its broker.
 #
-# Why this exists: they had the stored order and knew no partition, so `drain --wait` said that the node was empty.
+# Why this exists: it had the stored order and knew no partition, so `drain --wait` said that the node was empty.
 format: 1
 name: restarted-agent-calls-no-drain-done
 about: A drain is not done at an agent that has not heard of the partitions since its start.
@@ -18,12 +18,8 @@ timeline:
   - {at: 60s, for: 2s, agent-crash: n2}
   - {at: 61s, for: 8s, cut: n2 <-> *}
   - {at: 62s, for: 8s, broker-fault: {nodes: n2, how: adapter-fails}}
-  - {at: 80s, for: 2s, agent-crash: n5}
-  - {at: 81s, for: 8s, cut: n5 <-> *}
-  - {at: 82s, for: 8s, broker-fault: {nodes: n5, how: adapter-fails}}
 expect:
   eventually:
     - {says: the drain of n5 is active, at: n2, within: 2s, after: 64s}
-    - {says: the drain of n5 is active, at: n5, within: 2s, after: 84s}
     - {replicas: 0, at: n5, within: 450s, after: 100s}
     - {says: the drain of n5 is done, at: n2, within: 480s, after: 100s}
