@@ -48,6 +48,19 @@ import Testing
             lowerBound: 0)
     }
 
+    /// Right after a new disk was opened, `muster rebalance` said that there was no move to make.
+    @Test func aRebalanceWaitsForAProposalThatIsAboutToCome() {
+        #expect(status().proposalDelay == nil)
+        #expect(status(holds: [HoldRecord(rule: "stabilizing", text: "", remainingSeconds: 3)]).proposalDelay != nil)
+        for (work, isPaused, waits) in [
+            ("settling", false, true), ("proposed", false, true), ("proposed", true, false), ("idle", false, false),
+        ] {
+            var uneven = status(holds: isPaused ? [HoldRecord(rule: "paused", text: "")] : [])
+            uneven.disks = ["n1": DisksRecord(list: [], work: work, moves: 7, bytes: 1)]
+            #expect((uneven.proposalDelay != nil) == waits)
+        }
+    }
+
     @Test func verdicts() {
         let paused = HoldRecord(rule: "paused", text: "paused")
         let delay = HoldRecord(rule: "recover-delay", text: "n3 is dead", subject: "n3", remainingSeconds: 60)

@@ -23,6 +23,9 @@ struct RebalanceCommand: AsyncParsableCommand {
               7 refused, or impossible
             """)
 
+    /// Longer than `placement.stabilize` and the deletion of old copies take by default.
+    private static let patience: Duration = .seconds(120)
+
     @OptionGroup
     var preflight: PreflightOptions
 
@@ -62,12 +65,9 @@ struct RebalanceCommand: AsyncParsableCommand {
             ).run { _ in .rebalance }
         }
         try await agent.withClient { client in
-            let status: Status = try await client.status()
-            guard let plan = try await client.plan(), let proposal = plan.proposal else {
-                let isBusy: Bool =
-                    status.knownFaults.contains { $0.needsOperator != true } || status.hasDiskWork
-                    || status.moves.map { $0.waiting + $0.running > 0 } ?? false
-                guard isBusy else { return Terminal.say("the agents propose no move") }
+            let (status, plan) = try await Self.decision(client)
+            guard let plan, let proposal = plan.proposal else {
+                guard status.isBusy else { return Terminal.say("the agents propose no move") }
                 throw CommandFailure(
                     "there is no proposal while replicas move or a node is away: see 'muster status'",
                     status: Exit.refused)
@@ -84,5 +84,52 @@ struct RebalanceCommand: AsyncParsableCommand {
             try await PlanCommand.Approve.approve(
                 proposal.id, proposal, client, isJSON: output.isJSON, refused: Exit.refused)
         }
+    }
+
+    /// Waits until the agents have made a proposal, or have found that there is none.
+    private static func decision(_ client: MusterClient) async throws -> (Status, PlanRecord?) {
+        let start = ContinuousClock.now
+        var watch = Watch(STDERR_FILENO)
+        var isDecided = true
+        while true {
+            let (status, plan) = (try await client.status(), try await client.plan())
+            guard plan?.proposal == nil, !status.isBusy else { return (status, plan) }
+            if let delay = status.proposalDelay {
+                guard .now - start < patience else {
+                    throw CommandFailure(
+                        "there is no proposal yet, because \(delay): try again later", status: Exit.refused)
+                }
+                let line = WatchedLine("waiting for a proposal: \(delay)")
+                watch.show({ line.text }, lines: { [line] })
+                isDecided = false
+                try await Task.sleep(for: Directing.interval)
+            } else if isDecided {
+                return (status, plan)
+            } else {
+                // The proposal takes a moment to compute, and to reach this agent.
+                isDecided = true
+                try await Task.sleep(for: .seconds(3))
+            }
+        }
+    }
+}
+
+extension Status {
+    /// Whether replicas move or a node is away, so that the agents propose nothing.
+    fileprivate var isBusy: Bool {
+        knownFaults.contains { $0.needsOperator != true } || hasDiskWork
+            || moves.map { $0.waiting + $0.running > 0 } ?? false
+    }
+
+    /// Why a proposal may be about to come; nil if the agents have had the time for it.
+    var proposalDelay: String? {
+        if coordination.holds.contains(where: { $0.rule == "stabilizing" }) {
+            return "members or replicas have just changed"
+        }
+        if disks?.values.contains(where: { $0.work == "settling" }) == true {
+            return "Kafka may be about to delete old copies"
+        }
+        return proposedDiskMoves > 0 && PlanVerdict(self) == .nothingToDo
+            ? "the disks have only just been measured" : nil
     }
 }
