@@ -52,10 +52,8 @@ import Testing
     @Test func aRebalanceWaitsForAProposalThatIsAboutToCome() {
         #expect(status().proposalDelay == nil)
         #expect(status(holds: [HoldRecord(rule: "stabilizing", text: "", remainingSeconds: 3)]).proposalDelay != nil)
-        for (work, isPaused, waits) in [
-            ("settling", false, true), ("proposed", false, true), ("proposed", true, false), ("idle", false, false),
-        ] {
-            var uneven = status(holds: isPaused ? [HoldRecord(rule: "paused", text: "")] : [])
+        for (work, waits) in [("settling", true), ("proposed", false), ("idle", false)] {
+            var uneven = status()
             uneven.disks = ["n1": DisksRecord(list: [], work: work, moves: 7, bytes: 1)]
             #expect((uneven.proposalDelay != nil) == waits)
         }

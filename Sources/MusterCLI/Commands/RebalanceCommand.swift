@@ -67,7 +67,12 @@ struct RebalanceCommand: AsyncParsableCommand {
         try await agent.withClient { client in
             let (status, plan) = try await Self.decision(client)
             guard let plan, let proposal = plan.proposal else {
-                guard status.isBusy else { return Terminal.say("the agents propose no move") }
+                guard status.isBusy else {
+                    let later = status.act == "always" && status.proposedDiskMoves > 0
+                    return Terminal.say(
+                        "the agents propose no move"
+                            + (later ? "; they balance the disks after placement.balance_after" : ""))
+                }
                 throw CommandFailure(
                     "there is no proposal while replicas move or a node is away: see 'muster status'",
                     status: Exit.refused)
@@ -90,7 +95,7 @@ struct RebalanceCommand: AsyncParsableCommand {
     private static func decision(_ client: MusterClient) async throws -> (Status, PlanRecord?) {
         let start = ContinuousClock.now
         var watch = Watch(STDERR_FILENO)
-        var isDecided = true
+        var isDecided: Bool?
         while true {
             let (status, plan) = (try await client.status(), try await client.plan())
             guard plan?.proposal == nil, !status.isBusy else { return (status, plan) }
@@ -103,7 +108,7 @@ struct RebalanceCommand: AsyncParsableCommand {
                 watch.show({ line.text }, lines: { [line] })
                 isDecided = false
                 try await Task.sleep(for: Directing.interval)
-            } else if isDecided {
+            } else if isDecided ?? (status.proposedDiskMoves == 0) {
                 return (status, plan)
             } else {
                 // The proposal takes a moment to compute, and to reach this agent.
@@ -126,10 +131,7 @@ extension Status {
         if coordination.holds.contains(where: { $0.rule == "stabilizing" }) {
             return "members or replicas have just changed"
         }
-        if disks?.values.contains(where: { $0.work == "settling" }) == true {
-            return "Kafka may be about to delete old copies"
-        }
-        return proposedDiskMoves > 0 && PlanVerdict(self) == .nothingToDo
-            ? "the disks have only just been measured" : nil
+        let settling = (disks ?? [:]).filter { $0.value.work == "settling" }.keys.min()
+        return settling.map { "the broker on \($0) may be about to delete old copies" }
     }
 }

@@ -24,8 +24,6 @@ extension ClusterNode {
         var records = orders.directives.records.filter { $0.directive != nil }
         guard !records.isEmpty else { return [] }
         records.sort { $0.stamp != $1.stamp ? $0.stamp < $1.stamp : $0.subject < $1.subject }
-        // That no partition names a node proves nothing before this node has heard of the partitions.
-        let fewestLeft = mayLackReplicas(unshown: unshown, at: now) ? 1 : 0
         var active: [DirectiveView] = []
         var void: [DirectiveView] = []
         var index = 0
@@ -40,11 +38,11 @@ extension ClusterNode {
             index += group.count
             guard let directive = first.directive else { continue }
             var view = view(
-                of: group.first { $0.isActive } ?? first, directive, partitions: partitions, lacking: unshown,
-                fewestLeft: fewestLeft, at: now)
+                of: group.first { $0.isActive } ?? first, directive, partitions: partitions, lacking: unshown, at: now)
             if first.lost != nil, view.state == .active {
                 let lost = group.compactMap { $0.isActive ? $0.lost : nil }
-                view.left = max(fewestLeft, ClusterNode.count(lost, in: partitions))
+                let isUnknown = mayLackReplicas(of: lost, unshown: unshown, at: now)
+                view.left = max(ClusterNode.count(lost, in: partitions), isUnknown ? 1 : 0)
                 if view.left == 0 { view.state = .done }
             }
             guard view.state == .void else {
@@ -59,13 +57,20 @@ extension ClusterNode {
         return active + void.suffix(ClusterNode.mostVoid)
     }
 
-    /// Whether others may know of replicas that this node has not heard of since its start.
-    private func mayLackReplicas(unshown: [MemberID], at now: Instant) -> Bool {
-        let hasCompared = replication.comparison.hasAgreed
-        // Some brokers never report, and updates may never end.
-        guard patience(at: now) > 0 else { return !hasCompared && membership.presentCount == 1 && coordinator == nil }
-        let isOnlyMember = coordinator != nil && membership.members.count == 1
-        return !hasCompared && !isOnlyMember || lacksReports || !unshown.isEmpty
+    /// Whether some members may have replicas that the partitions do not show yet. Then an order for them is not done,
+    /// although no partition names them.
+    private func mayLackReplicas(of ids: [MemberID], unshown: [MemberID], at now: Instant) -> Bool {
+        let (state, hasCompared) = (replication.state, replication.comparison.hasAgreed)
+        let haveReported = ids.allSatisfy {
+            state.hasFullReport(of: $0) || state.attributes(of: $0)?.willReport == false
+        }
+        if haveReported, !ids.isEmpty { return ids.contains(where: unshown.contains) }
+        // Only the reports of others tell. Some brokers never report, and updates may never end.
+        guard patience(at: now) > 0 else {
+            return ids.contains(where: unshown.contains)
+                || !hasCompared && membership.presentCount == 1 && coordinator == nil
+        }
+        return !hasCompared || ids.isEmpty || lacksReports || !unshown.isEmpty
     }
 
     /// How many groups a node's broker has that Muster does not see or does not report.
@@ -92,7 +97,7 @@ extension ClusterNode {
 
     private func view(
         of record: DirectiveEntry, _ directive: Directive, partitions: [PartitionView], lacking unshown: [MemberID],
-        fewestLeft: Int, at now: Instant
+        at now: Instant
     ) -> DirectiveView {
         var view = DirectiveView(
             directive: directive, author: record.author, age: record.age(at: now),
@@ -103,9 +108,8 @@ extension ClusterNode {
         case .drain(let name, _), .replace(let name, _):
             let ids = membership.members.filter { $0.name == name }.map(\.id)
             view.left = partitions.indices.count { partitions[$0].replicas.contains { ids.contains($0.member) } }
-            let isUnknown =
-                isUnheard(name) || ids.contains(where: unshown.contains) || ids.isEmpty && patience(at: now) > 0
-            view.left = max(view.left, unreportedGroups(of: name), isUnknown ? 1 : fewestLeft)
+            let isUnknown = isUnheard(name) || mayLackReplicas(of: ids, unshown: unshown, at: now)
+            view.left = max(view.left, unreportedGroups(of: name), isUnknown ? 1 : 0)
             if view.left == 0 { view.state = .done }
         case .maintenance(let name, _):
             if record.remaining(at: now) == 0 {
@@ -117,7 +121,7 @@ extension ClusterNode {
                 view.left = partitions.indices.count { index in
                     partitions[index].group.map { $0.voters.count > 1 && $0.leader.map(ids.contains) ?? false } ?? false
                 }
-                view.left = max(view.left, fewestLeft)
+                if mayLackReplicas(of: ids, unshown: unshown, at: now) { view.left = max(view.left, 1) }
             }
         case .cordon, .uncordon, .pause, .resume, .cancel, .rollback, .confirm: break
         }
