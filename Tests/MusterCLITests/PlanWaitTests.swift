@@ -52,6 +52,10 @@ import Testing
     @Test func aRebalanceWaitsForAProposalThatIsAboutToCome() {
         #expect(status().proposalDelay == nil)
         #expect(status(holds: [HoldRecord(rule: "stabilizing", text: "", remainingSeconds: 3)]).proposalDelay != nil)
+        var moving = status(plan: plan([.waiting]))
+        #expect(moving.proposalDelay == "leaders are moving")
+        moving.moves?.bytesTotal = 1
+        #expect(moving.proposalDelay == nil)
         for (work, waits) in [("settling", true), ("proposed", false), ("idle", false)] {
             var uneven = status()
             uneven.disks = ["n1": DisksRecord(list: [], work: work, moves: 7, bytes: 1)]

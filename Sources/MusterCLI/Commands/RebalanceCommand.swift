@@ -98,7 +98,7 @@ struct RebalanceCommand: AsyncParsableCommand {
         var isDecided: Bool?
         while true {
             let (status, plan) = (try await client.status(), try await client.plan())
-            guard plan?.proposal == nil, !status.isBusy else { return (status, plan) }
+            guard plan?.proposal == nil else { return (status, plan) }
             if let delay = status.proposalDelay {
                 guard .now - start < patience else {
                     throw CommandFailure(
@@ -108,7 +108,7 @@ struct RebalanceCommand: AsyncParsableCommand {
                 watch.show({ line.text }, lines: { [line] })
                 isDecided = false
                 try await Task.sleep(for: Directing.interval)
-            } else if isDecided ?? (status.proposedDiskMoves == 0) {
+            } else if status.isBusy || isDecided ?? (status.proposedDiskMoves == 0) {
                 return (status, plan)
             } else {
                 // The proposal takes a moment to compute, and to reach this agent.
@@ -128,6 +128,11 @@ extension Status {
 
     /// Why a proposal may be about to come; nil if the agents have had the time for it.
     var proposalDelay: String? {
+        guard !hasDiskWork else { return nil }
+        if let moves, moves.waiting + moves.running > 0 {
+            // A broker that has restarted gets its leaders back first.
+            return moves.bytesDone >= moves.bytesTotal && PlanVerdict(self) == .movesToMake ? "leaders are moving" : nil
+        }
         if coordination.holds.contains(where: { $0.rule == "stabilizing" }) {
             return "members or replicas have just changed"
         }
