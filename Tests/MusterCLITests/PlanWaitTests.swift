@@ -63,6 +63,16 @@ import Testing
         }
     }
 
+    /// The refusals of a plan that has just ended may be gone in the next one.
+    @Test func aRefusalBetweenTwoPlansEndsNoWait() {
+        var blockage = Blockage()
+        let start = ContinuousClock.now
+        let results = [(0, true), (4, false), (6, true), (10, true), (11, true)].map {
+            blockage.lasts($1, at: start + .seconds($0))
+        }
+        #expect(results == [false, false, false, false, true])
+    }
+
     @Test func verdicts() {
         let paused = HoldRecord(rule: "paused", text: "paused")
         let delay = HoldRecord(rule: "recover-delay", text: "n3 is dead", subject: "n3", remainingSeconds: 60)

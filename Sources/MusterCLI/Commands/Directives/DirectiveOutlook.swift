@@ -16,8 +16,7 @@ struct DirectiveOutlook {
     static let patience = Duration.seconds(5)
 
     private let request: DirectiveRequest
-    /// Since when there are no moves although the directive is not done.
-    private var idleSince: ContinuousClock.Instant?
+    private var blockage: Blockage = Blockage()
     /// Why the directive cannot be done, as far as is known now; nil if nothing prevents it.
     private(set) var obstacle: String?
 
@@ -40,13 +39,8 @@ struct DirectiveOutlook {
         }
         let verdict = PlanVerdict(status)
         obstacle = verdict == .infeasible ? text(record, status) : nil
-        guard record.left > 0, verdict == .infeasible || verdict == .nothingToDo else {
-            idleSince = nil
-            return .open
-        }
-        let since = idleSince ?? now
-        idleSince = since
-        return now - since < DirectiveOutlook.patience ? .open : .ended(text(record, status))
+        let isIdle = record.left > 0 && (verdict == .infeasible || verdict == .nothingToDo)
+        return blockage.lasts(isIdle, at: now) ? .ended(text(record, status)) : .open
     }
 
     /// `n6 cannot be emptied: 3 replicas have no other place`, and what has none.
@@ -58,5 +52,16 @@ struct DirectiveOutlook {
         let lacks = record.left == 1 ? "1 replica has" : "\(record.left) replicas have"
         return "\(node) cannot be drained: \(lacks) nowhere to go"
             + status.refused.map { "\n  cannot place \(RefusalText.line($0))" }.joined()
+    }
+}
+
+/// Tells an operation that cannot go on from one that is between two plans.
+struct Blockage {
+    private var since: ContinuousClock.Instant?
+
+    /// Whether nothing has moved for ``DirectiveOutlook/patience``.
+    mutating func lasts(_ isBlocked: Bool, at now: ContinuousClock.Instant) -> Bool {
+        since = isBlocked ? since ?? now : nil
+        return since.map { now - $0 >= DirectiveOutlook.patience } ?? false
     }
 }

@@ -15,11 +15,14 @@ struct TopicWait {
     ) async throws -> Result {
         let start = ContinuousClock.now
         var watch = Watch(STDERR_FILENO)
+        var blockage = Blockage()
         while true {
             try await Task.sleep(for: Directing.interval)
             if let status = try await MusterClient.unlessAway({ try await client.status() }) {
                 if case let result?? = try await MusterClient.unlessAway({ try await result(status) }) { return result }
-                if PlanVerdict(status) == .infeasible, let refusal = status.refused.first(where: isObstacle) {
+                let refusal = PlanVerdict(status) == .infeasible ? status.refused.first(where: isObstacle) : nil
+                let isLast = limit.map { .now - start >= $0.duration } ?? false
+                if blockage.lasts(refusal != nil, at: .now) || isLast, let refusal {
                     throw CommandFailure(
                         "cannot place \(RefusalText.line(refusal)); the operation stays active", status: Exit.refused)
                 }
