@@ -1,6 +1,7 @@
 """An operator who drains a disk, and then does only what Muster prints."""
 import re
 import subprocess
+import time
 from pathlib import Path
 
 import kafka_cordons
@@ -38,7 +39,9 @@ class Operator:
     def empty(self, name: str, disks: list[str], status: int, *words: str) -> str:
         """Runs a command that empties and cordons disks, and repeats it for as long as it has advice on their cordons."""
         printed = self.run(*words, status=status)
-        while kafka_cordons.follow_advice(self.kafka, printed):
+        deadline = time.monotonic() + 300
+        while kafka_cordons.follow_advice(self.kafka, printed) or kafka_cordons.LAPSE in " ".join(printed.split()):
+            expect(f"whether the advice ends in time:\n{printed}", time.monotonic() < deadline, True)
             self.run("health", "--wait", "2m")       # agents see the restarted broker only at their next poll
             printed = self.run(*words, status=status)
         if working := self.kafka.directories(*(disk for disk in disks if disk not in self.kafka.failed)):

@@ -106,6 +106,9 @@ def sees_cordons_after_a_restart(folder: Path, cluster: Cluster) -> None:
     with started(folder, cluster) as adapter:
         configure(cluster, FACTS, {"cordon.1": "/a", "restarted.1": "", "staticCordon.3": "*", "restarted.3": ""})
         expect("an agent's poll", cordoned(adapter.rules()), ["/a"])
+        disks = adapter.rules(contract=10)["disks"]["list"]
+        lapsed = [disk["path"] for disk in disks if "after a restart" in disk.get("ignoresCordon", "")]
+        expect("the cordons without an effect", lapsed, ["/a"])
         nodes = step(adapter, "poll")["overview"]["nodes"]
         expect("a command's poll", (cordoned(nodes["1"]), nodes["3"].get("drained")), (["/a"], True))
         expect("a move there", request(adapter, "/a"), {"refused": "disk /a of broker 1 is cordoned"})
