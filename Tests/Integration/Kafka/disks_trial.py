@@ -132,9 +132,15 @@ class Trial:
         expect(f"no disk fills: {meter.fullest} %", meter.fullest < 95, True)
         self.operator.run("uncordon", "1", *self.kafka.disk_options(first, third))
 
+    def can_drain_failed(self, disk: str) -> bool:
+        is_known = any(each["state"] == "failed" for node in self.facts() for each in node.get("list", []))
+        return is_known and self.agents.attempt("drain", "n3", *self.kafka.disk_options(disk), "--dry-run", at="n1").returncode == 0
+
     def replace_failed_disk(self, operator: Operator, successor: str, *options: str) -> None:
         disk = self.kafka.disks("n3")[2]
         self.kafka.fail("n3", disk)
+        if operator.agents:
+            wait_until("the agents to report the failure and its replicas", lambda: self.can_drain_failed(disk), 60)
         steps = operator.drain("n3", [disk], *options)
         if operator.agents:
             # The drain before this one has filled a disk of n2 to 85 %. Writes take it beyond that, and the agents relieve it.
