@@ -11,7 +11,7 @@ public struct DisksRecord: Hashable, Codable, Sendable {
         /// `open`, `cordoned`, `draining` or `failed`; `shared` for a further directory on the file system of an open one.
         public var state: String
         /// Whether it has no replica, and no controller's metadata log. A failed disk's replicas count until they are
-        /// rebuilt elsewhere.
+        /// rebuilt elsewhere. A disk that is being drained is not empty until the broker enforces its cordon.
         public var empty: Bool
         /// `voter` if it holds a controller's metadata log, `copy` if it holds that of a broker, and `unknown` if it may
         /// hold either. Nil if it does not.

@@ -21,6 +21,7 @@ extension BrokerDisks {
                 (disk.isFailed, disk.isCordoned) = (answered.isFailed, answered.isCordoned)
                 disk.metadata = answered.metadata.map { DiskUse.Metadata(rawValue: $0) ?? .unknown }
                 (disk.device, disk.cordonFault) = (answered.device, answered.cordonFault)
+                disk.awaitsCordon = answered.awaitsCordon
                 return disk
             })
         copies = disks.moves.map {

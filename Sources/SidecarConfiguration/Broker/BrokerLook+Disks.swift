@@ -16,9 +16,11 @@ extension BrokerLook {
             package var device: UInt64?
             /// What to do, if a cordon of this disk has no effect or would have none.
             package var cordonFault: String?
+            /// Whether a cordon of this disk would have an effect, and none has one now.
+            package var awaitsCordon: Bool
 
             private enum CodingKeys: String, CodingKey, CaseIterable {
-                case path, capacity, free, failed, cordoned, metadata, device, ignoresCordon
+                case path, capacity, free, failed, cordoned, metadata, device, ignoresCordon, awaitsCordon
             }
 
             package init(from decoder: any Decoder) throws {
@@ -32,6 +34,7 @@ extension BrokerLook {
                 metadata = try container.decodeIfPresent(String.self, forKey: .metadata)
                 device = try container.decodeNumberIfPresent(forKey: .device)
                 cordonFault = try container.decodeIfPresent(String.self, forKey: .ignoresCordon)
+                awaitsCordon = try container.decodeIfPresent(Bool.self, forKey: .awaitsCordon) ?? false
             }
         }
 

@@ -40,7 +40,7 @@ class Operator:
         """Runs a command that empties and cordons disks, and repeats it for as long as it has advice on their cordons."""
         printed = self.run(*words, status=status)
         deadline = time.monotonic() + 300
-        while kafka_cordons.follow_advice(self.kafka, printed) or kafka_cordons.LAPSE in " ".join(printed.split()):
+        while kafka_cordons.follow_advice(self.kafka, printed):
             expect(f"whether the advice ends in time:\n{printed}", time.monotonic() < deadline, True)
             self.run("health", "--wait", "2m")       # agents see the restarted broker only at their next poll
             printed = self.run(*words, status=status)

@@ -11,7 +11,6 @@ from kafka_stand_in import expect
 ADVICE = re.compile(
     r"Kafka ignores a cordon of \S+ on broker (?P<broker>\d+), because log\.dirs spells it '(?P<spelling>\S+)': "
     r"write '(?P<path>\S+)' in log\.dirs, restart the broker, and repeat the drain")
-LAPSE = "as after a restart: repeat the drain in a moment"
 PROBE = "cordon-probe"
 
 

@@ -107,7 +107,7 @@ def sees_cordons_after_a_restart(folder: Path, cluster: Cluster) -> None:
         configure(cluster, FACTS, {"cordon.1": "/a", "restarted.1": "", "staticCordon.3": "*", "restarted.3": ""})
         expect("an agent's poll", cordoned(adapter.rules()), ["/a"])
         disks = adapter.rules(contract=10)["disks"]["list"]
-        lapsed = [disk["path"] for disk in disks if "after a restart" in disk.get("ignoresCordon", "")]
+        lapsed = [disk["path"] for disk in disks if disk.get("cordoned") and disk.get("awaitsCordon")]
         expect("the cordons without an effect", lapsed, ["/a"])
         nodes = step(adapter, "poll")["overview"]["nodes"]
         expect("a command's poll", (cordoned(nodes["1"]), nodes["3"].get("drained")), (["/a"], True))

@@ -57,7 +57,7 @@ final class DiskReport {
         for (String path : layout.paths) {
             Map<String, Object> disk = disk(path, volumes, marks.get(path), contract < 10 ? null : device(broker, path, layout));
             if (contract >= 10 && volumes.ignoresCordon(path)) disk.put("ignoresCordon", volumes.cordons().advice(broker, path));
-            else if (contract >= 10 && volumes.ignoredCordons().contains(path)) disk.put("ignoresCordon", lapse(broker, path));
+            if (contract >= 10 && volumes.awaitsCordon(path)) disk.put("awaitsCordon", true);
             list.add(disk);
         }
         List<Object> moves = new ArrayList<>();
@@ -71,11 +71,6 @@ final class DiskReport {
             "unthrottled", obstacle != null ? obstacle : rights.obstacle());
         disks.values().removeIf(value -> value == null);
         node.put("disks", disks);
-    }
-
-    /** A restart ends a cordon's effect until it is renewed, and only a later poll can confirm that. */
-    private static String lapse(int broker, String path) {
-        return "broker " + broker + " does not enforce the cordon of " + path + " yet, as after a restart: repeat the drain in a moment";
     }
 
     /** Null if it is unknown. */

@@ -66,6 +66,11 @@ final class Volumes {
     /** Whether the broker has cordons, and none of them can have an effect on this directory. */
     boolean ignoresCordon(String path) { return cordons.config != null && !failed.contains(path) && cordons.isMisspelled(path); }
 
+    /** Whether a cordon of this directory would have an effect, and none has one now. */
+    boolean awaitsCordon(String path) {
+        return cordons.config != null && !ignoresCordon(path) && (open.containsKey(path) || ignoredCordons().contains(path));
+    }
+
     /** Whether the broker ignores a cordon that it could enforce, as it does after a restart. */
     boolean hasLapsedCordon() { return !ignoredCordons().stream().allMatch(cordons::isMisspelled); }
 

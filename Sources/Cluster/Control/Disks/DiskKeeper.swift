@@ -103,7 +103,7 @@ struct DiskKeeper: Codable {
             facts.hasMoved = mover.isActive || facts.hasMoved && now - busyAt < Self.planGap
             busyAt = now
         }
-        describe(layout, isUneven: isUneven, isSettled: isSettled, mayStart: cluster.permission == .start)
+        describe(layout, isUneven: isUneven, isSettled: isSettled, cluster)
         // An approval must not wait for a node that may not act.
         if cluster.isApproved, cluster.permission != .start, facts.work.isProposed { facts.work = .idle }
     }
@@ -172,16 +172,16 @@ struct DiskKeeper: Codable {
         return cluster.patience.map { now - (unevenSince ?? now) >= $0 } ?? false
     }
 
-    private mutating func describe(_ layout: DiskLayout, isUneven: Bool, isSettled: Bool, mayStart: Bool) {
+    private mutating func describe(_ layout: DiskLayout, isUneven: Bool, isSettled: Bool, _ cluster: Circumstances) {
         let (former, left): (DiskFacts, (moves: Int, bytes: UInt64)) = (facts, mover.remainder(in: layout))
-        (facts.list, facts.isUnsafe, facts.isRebuilding) = (
-            layout.disks, layout.report.hazard != nil, layout.isRebuilding
-        )
+        // A command has checked its cordons before the first move.
+        facts.list = cluster.command == nil ? layout.publishedDisks : layout.disks
+        (facts.isUnsafe, facts.isRebuilding) = (layout.report.hazard != nil, layout.isRebuilding)
         facts.steady(by: former)
         if mover.isActive {
             facts.work = .running
         } else if left.moves > 0 {
-            facts.work = mayStart ? .waiting : .idle
+            facts.work = cluster.permission == .start ? .waiting : .idle
         } else if !wish.isEmpty {
             facts.work = isUrgent ? .urgent : .proposed
         } else {

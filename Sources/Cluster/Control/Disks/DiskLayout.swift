@@ -170,8 +170,21 @@ struct DiskLayout {
 
     /// What to do about the first disk that is meant to get no new replicas, and may get some.
     var cordonFault: String? {
-        zip(disks, report.list).first { ($0.state == .draining || $0.state == .cordoned) && $1.cordonFault != nil }?
-            .1.cordonFault
+        zip(disks, report.list).lazy.filter { use, _ in use.state == .draining || use.state == .cordoned }
+            .compactMap { [node] _, disk in
+                guard disk.isCordoned, disk.awaitsCordon else { return disk.cordonFault }
+                return "broker \(node) has not enforced the cordon of \(disk.path) since its restart: "
+                    + "its agent sets it again, which needs AlterConfigs"
+            }.first
+    }
+
+    /// The disks as an agent publishes them. One that is being drained is not empty while it can still get a new replica.
+    var publishedDisks: [DiskUse] {
+        zip(disks, report.list).map { use, disk in
+            var use = use
+            if use.state == .draining, disk.awaitsCordon { use.isEmpty = false }
+            return use
+        }
     }
 
     func disk(at path: String) -> Int? { disks.firstIndex { $0.path == path } }

@@ -16,6 +16,8 @@ package struct BrokerDisks: Hashable, Codable, Sendable {
         package var device: UInt64?
         /// What to do, if a cordon of this disk has no effect or would have none.
         package var cordonFault: String?
+        /// Whether a cordon would have an effect, and none has one now. A restart of the broker ends that effect.
+        package var awaitsCordon: Bool = false
 
         package init(path: String, capacity: UInt64, free: UInt64) {
             (self.path, self.capacity, self.free) = (path, capacity, free)

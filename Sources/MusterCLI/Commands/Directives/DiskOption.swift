@@ -99,17 +99,20 @@ struct DiskOption: ParsableArguments {
     private func waitUntilDrained(_ name: String, _ client: MusterClient, limit: Span?) async throws
         -> [DisksRecord.Disk]
     {
-        var hasBegun: Bool = false
-        return try await TopicWait(client: client, limit: limit).until { _ -> [DisksRecord.Disk]? in
-            let disks: [DisksRecord.Disk] = try await disks(of: name, client)
-            // An agent that has just started reports no disks.
+        var (hasBegun, told): (Bool, String?) = (false, nil)
+        return try await TopicWait(client: client, limit: limit).until { status -> [DisksRecord.Disk]? in
+            // The status leaves out the disks of a broker that is restarting, and of an agent that has just started.
+            let disks: [DisksRecord.Disk] = status.disks?[name]?.list.filter { paths.contains($0.path) } ?? []
             guard disks.count == paths.count else { return nil }
             let areDraining: Bool = disks.allSatisfy { $0.state == "draining" || $0.state == "failed" }
             if hasBegun, !areDraining {
                 throw CommandFailure("another command has ended the drain", status: Exit.refused)
             }
             hasBegun = hasBegun || areDraining
-            return areDraining && disks.allSatisfy { $0.empty || $0.onlyMetadata == true } ? disks : nil
+            if areDraining, disks.allSatisfy({ $0.empty || $0.onlyMetadata == true }) { return disks }
+            if let problem = status.disks?[name]?.problem, problem != told { Terminal.say("warning: \(problem)") }
+            told = status.disks?[name]?.problem
+            return nil
         }
     }
 
