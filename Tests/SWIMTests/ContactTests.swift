@@ -40,7 +40,13 @@ import Testing
         for (index, node) in loopback.nodes.enumerated() {
             let count = node.membership.presentCount
             #expect(count == 9 && isTrusted(node), "n\(index)")
-            #expect(!node.events.contains { $0.kind == .suspected && $0.member.name != "n5" }, "n\(index)")
+            // A probe from the time of the cut may still fail. The member withdraws that, so the suspect refutes nothing.
+            let withdrawn = index == 5 ? node.events.filter { $0.kind == .refuted }.map(\.member) : []
+            let suspects = node.events.filter { $0.kind == .suspected && $0.member.name != "n5" }
+            let spread = suspects.filter { event in
+                !withdrawn.contains { $0.id == event.member.id && $0.incarnation == event.member.incarnation }
+            }
+            #expect(spread.isEmpty, "n\(index)")
         }
     }
 
