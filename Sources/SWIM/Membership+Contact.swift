@@ -39,6 +39,7 @@ extension Membership {
         contact.wasAnswered = true
         if let slot { contact.answerer = Int32(slot) }
         expectAnswer()
+        noteRollCallAnswer(of: sender.id, into: &effects)
         if wasAway || doubts.isCutOff { beginCatchingUp(since: silentSince) }
         if hasDoubts || doubts.isCutOff || doubts.catchUp != nil { pursueDoubts(through: sender, into: &effects) }
     }
@@ -106,7 +107,7 @@ extension Membership {
         askForAnswer(of: sender.id, at: sender.endpoint, into: &effects)
     }
 
-    private mutating func askForAnswer(of id: MemberID, at endpoint: Endpoint, into effects: inout Effects) {
+    mutating func askForAnswer(of id: MemberID, at endpoint: Endpoint, into effects: inout Effects) {
         var writer = effects.makeWriter()
         header(.ping, sequence: nextSequence()).write(to: &writer)
         send(writer, kind: .ping, to: endpoint, receiver: id, isRepeated: true, into: &effects)

@@ -21,10 +21,15 @@ extension Membership {
     ///
     /// - Complexity: O(members)
     package func membersToRecall(at now: Instant) -> [FormerMember] {
+        // Never iterated.
+        let missed = Set(isInMinority ? rollCall.missed : [])
         let dead = table.dead.prefix(Doubts.formerLimit).map { slot in
             let record = table.records[Int(slot)]
+            var member = table.member(at: Int(slot))
+            // A restart must not make a minority the whole cluster.
+            if missed.contains(member.id) { member.state = .suspect }
             let age = UInt64(record.priorAge) + (now - record.stateSince) / .seconds(1)
-            return FormerMember(table.member(at: Int(slot)), age: UInt32(clamping: age))
+            return FormerMember(member, age: UInt32(clamping: age))
         }
         let present = table.peers.prefix(Doubts.formerLimit).map { FormerMember(table.member(at: Int($0)), age: 0) }
         return Array((dead + doubts.former + present + departures(at: now)).prefix(Doubts.formerLimit))
@@ -171,7 +176,10 @@ extension Membership {
         var former = doubts.former.remove(at: place)
         // Otherwise a new member has replaced it.
         guard table.holder(of: former.member.name) == nil else { return }
+        let wasPresent = former.member.state.isPresent
         former.member.state = .dead
-        if let slot = insertTombstone(former.member, age: former.age, into: &effects) { queue.enqueue(slot) }
+        guard let slot = insertTombstone(former.member, age: former.age, into: &effects) else { return }
+        queue.enqueue(slot)
+        if wasPresent { noteDeath(of: id) }
     }
 }

@@ -363,9 +363,12 @@ extension Membership {
         guard record.incarnation == incarnation else { return !record.state.isPresent }
         if record.state == .alive { return false }
         if record.isQuestioned, table.accuserCount(of: slot) == 0 { return false }
-        guard let suspicion = table.suspicion(of: slot),
-            clock < suspicion.since + suspicionTimeout(confirmations: .max) / (isConfirmed(suspicion) ? 2 : 1)
-        else { return true }
+        guard let suspicion = table.suspicion(of: slot) else { return true }
+        let due = suspicion.since + suspicionTimeout(confirmations: .max) / (isConfirmed(suspicion) ? 2 : 1)
+        if clock >= due {
+            guard awaitsRollCall() else { return true }
+            if !rollCall.reportedDead.contains(record.id) { rollCall.reportedDead.append(record.id) }
+        }
         shortenSuspicion(of: slot)
         return false
     }

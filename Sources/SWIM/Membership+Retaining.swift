@@ -3,12 +3,13 @@ extension Membership {
     /// Adds an absent member from another list. It is not gossiped.
     mutating func insertTombstone(_ update: Update, from reader: borrowing PacketReader, into effects: inout Effects) {
         // It may be too old for a tombstone, or removed, and must not be checked then either.
-        if !doubts.former.isEmpty { doubts.former.removeAll { $0.member.id == update.id } }
+        let former = doubts.former.firstIndex { $0.member.id == update.id }.map { doubts.former.remove(at: $0) }
         guard !correctDeath(update, into: &effects), let endpoint = update.endpoint else { return }
         let member = Member(
             id: update.id, name: reader.text(in: update.name), endpoint: endpoint, incarnation: update.incarnation,
             state: update.state)
-        insertTombstone(member, age: update.age, into: &effects)
+        guard insertTombstone(member, age: update.age, into: &effects) != nil else { return }
+        if member.state == .dead, former?.member.state.isPresent == true { noteDeath(of: member.id) }
     }
 
     /// Adds an absent member that was never present here. Returns its slot; nil if it is too old, or the list is full.

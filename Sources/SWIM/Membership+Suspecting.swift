@@ -178,6 +178,9 @@ extension Membership {
             timers.set(.suspicion, for: slot, in: table, at: due)
             return
         }
+        if awaitsRollCall() {
+            return timers.set(.suspicion, for: slot, in: table, at: clock + max(1, configuration.probeInterval / 20))
+        }
         let suspicion: Suspicion? = table.suspicion(of: slot)
         change(slot, to: .dead, incarnation: table.records[slot].incarnation, event: .died, into: &effects)
         if let suspicion { announceVerdict(on: slot, after: suspicion, into: &effects) }

@@ -158,6 +158,7 @@ extension Membership {
         queue.enqueue(slot)
         setTimer(.retention, for: slot, after: configuration.retention)
         if table.peers.isEmpty { stopProbing() }
+        if state == .dead, before.isPresent { noteDeath(of: table.records[slot].id) }
         // This death and the suspicion of another member suggest that more are gone. Full rounds find those sooner.
         if state == .dead, table.suspectCount > 0 { probing.undividedUntil = clock + 15 * configuration.probeInterval }
         if before != state {

@@ -61,6 +61,7 @@ public struct Membership: ~Copyable {
     let configuration: MembershipConfiguration
     var healing = Healing()
     var doubts: Doubts = Doubts()
+    var rollCall: RollCall = RollCall()
     var joining = Joining()
     var table: MemberSlots
     var reconciliation = Reconciliation()
@@ -235,6 +236,7 @@ public struct Membership: ~Copyable {
         if let round = healing.nextRound { earliest = min(earliest, round) }
         if let check = contact.nextCheck { earliest = min(earliest, check) }
         if let round = doubts.nextRound { earliest = min(earliest, round) }
+        if let round = rollCall.nextRound { earliest = min(earliest, round) }
         if let reconciliation = reconciliation.deadline { earliest = min(earliest, max(clock, reconciliation)) }
         let isCrowded = table.tombstoneCount > configuration.maximumTombstones
         if let retention = isCrowded ? clock : retentions.first { earliest = min(earliest, retention) }
@@ -269,6 +271,7 @@ public struct Membership: ~Copyable {
         advanceReconciliation(into: &effects)
         advanceHealing(into: &effects)
         advanceDoubts(into: &effects)
+        advanceRollCall(into: &effects)
         advanceIdentity(into: &effects)
         advanceGossip(into: &effects)
         finishCall()

@@ -26,6 +26,7 @@ extension Membership {
         try parts.exchange(&leaving)
         try parts.exchange(&healing)
         try parts.exchange(&doubts)
+        try parts.exchange(&rollCall)
         try parts.exchange(&joining)
         try parts.exchange(&queue)
         try parts.exchange(&identity)

@@ -14,6 +14,8 @@ package struct StalenessWatch: Sendable {
         var hasDoubts: Bool = false
         /// ``Membership/isCutOff``
         var isCutOff: Bool = false
+        /// ``Membership/isInMinority``
+        var isInMinority: Bool = false
     }
 
     /// For how many protocol periods a node may get no answer. It usually gets one in each.
@@ -59,7 +61,7 @@ package struct StalenessWatch: Sendable {
     package mutating func noteContact(at time: Instant?) -> Bool {
         guard time != contactAt else { return false }
         contactAt = time
-        return staleness != nil && staleness != .syncing
+        return staleness != nil && staleness != .syncing && staleness != .outnumbered
     }
 
     /// - Parameters:
@@ -73,12 +75,13 @@ package struct StalenessWatch: Sendable {
     ) {
         expectsPackets = facts.expectsPackets
         let isSilent = contactAt.map { expectsPackets && now >= $0 + silenceLimit } ?? false
-        if facts.isCutOff || isSilent {
-            if staleness != .isolated { silent = Set(members().filter(\.state.isPresent).map(\.id)) }
-            (staleness, syncing) = (.isolated, nil)
+        let wasCutOff = staleness == .isolated || staleness == .outnumbered
+        if facts.isCutOff || isSilent || facts.isInMinority {
+            if !wasCutOff { silent = Set(members().filter(\.state.isPresent).map(\.id)) }
+            (staleness, syncing) = (facts.isCutOff || isSilent ? .isolated : .outnumbered, nil)
         } else if contactAt == nil {
             if staleness == .unjoined, facts.hasJoined { staleness = nil }
-            if staleness == .isolated, !expectsPackets { staleness = nil }
+            if wasCutOff, !expectsPackets { staleness = nil }
         } else if staleness != nil || facts.hasDoubts {
             let since = syncing?.since ?? now
             let (membersDue, tagsDue) = (since + patience, since + patience * Self.tagPatienceFactor)
@@ -102,6 +105,6 @@ extension Membership {
     package var stalenessFacts: StalenessWatch.Facts {
         StalenessWatch.Facts(
             expectsPackets: !table.peers.isEmpty || !table.dead.isEmpty, hasJoined: hasJoined,
-            hasDoubts: hasDoubts || isCatchingUp, isCutOff: isCutOff)
+            hasDoubts: hasDoubts || isCatchingUp, isCutOff: isCutOff, isInMinority: isInMinority)
     }
 }
