@@ -72,6 +72,16 @@ extension Coordinator {
     private mutating func startGoal(at index: Int, in table: ReplicaTable, _ usage: inout Usage) -> MoveWait? {
         var goal = target.goals[index]
         let partition = situation.diagnosis(of: goal.partition, in: table)
+        if let partition, goal.movesExtraReplica(of: partition) {
+            // After its leader's crash, the other reports may still have a member that a move has just removed.
+            guard partition.isLed else { return .leaderless }
+            guard partition.group.voters.contains(where: { goal.move.remove.contains(situation.roster.name(of: $0)) })
+            else {
+                end(&goal, as: .cancelled)
+                target.goals[index] = goal
+                return nil
+            }
+        }
         let bytes = partition?.bytes ?? 0
         // Its node may have filled since the plan. Then the next plan may find another one.
         var fits = usage.polledQuotas?.exceeded(by: goal.partition, bytes: bytes, on: goal.move.add)?.node == nil
@@ -204,5 +214,12 @@ extension Coordinator {
     /// What is published of a goal now.
     private func told(of goal: Goal) -> Goal.Told {
         Goal.Told(bytesPerSecond: goal.transfer?.pace.rounded ?? 0, wait: goal.wait)
+    }
+}
+
+extension PlacementTarget.Goal {
+    /// Whether it replaces a member of a group that keeps more replicas than its replication factor.
+    fileprivate func movesExtraReplica(of partition: Diagnosis) -> Bool {
+        change.target.count > partition.replicationFactor && !receivers.isEmpty && !move.remove.isEmpty && ending == nil
     }
 }
