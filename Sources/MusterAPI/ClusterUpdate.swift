@@ -6,7 +6,8 @@ public enum ClusterUpdate: Hashable, Sendable {
     /// The whole state, which replaces all that the subscriber knew. The node's own member is the first, and dead ones are included. There
     /// are partitions only with ``Subjects/partitions``.
     case snapshot(members: [Member], partitions: [Partition])
-    /// A member came or went. With `forgotten` it is deleted from the list, and with `nameConflict` it was never in it.
+    /// A member came or went, or its broker did: then the change is `updated`, and the member has
+    /// ``Member/formerBrokerState``. With `forgotten` it is deleted from the list, and with `nameConflict` it was never in it.
     case member(Change, Member)
     /// A member has other tags or failure domains. Only with ``Subjects/tags``.
     case tags(Member)
@@ -25,6 +26,8 @@ public enum ClusterUpdate: Hashable, Sendable {
     public struct Member: Hashable, Sendable, Identifiable {
         /// A member's state.
         public typealias State = MemberRecordState
+        /// Whether a member's broker serves.
+        public typealias BrokerState = MemberBrokerState
         /// Whether a member has left temporarily or permanently.
         public typealias Departure = EventRecord.Departure
 
@@ -44,6 +47,10 @@ public enum ClusterUpdate: Hashable, Sendable {
         public var tags: [String: String]
         /// Whether it has left temporarily or permanently; nil in other states.
         public var departure: Departure?
+        /// The state of its broker.
+        public var brokerState: BrokerState = .unknown
+        /// The state before that, only in the update that reports the change.
+        public var formerBrokerState: BrokerState?
 
         /// Creates a member.
         public init(

@@ -24,6 +24,7 @@ public struct EventRecord: Hashable, Codable, Sendable {
         /// The member left. If the agent learns only later that this was for good, it sends `left` again.
         case left
         /// The member restarted, or changed its address, before it was suspected. Or its tags have arrived after its last event.
+        /// Or its broker has another state, and the member has ``Member/formerBrokerState``.
         case updated
         /// The member was deleted from the list.
         case forgotten
@@ -57,6 +58,10 @@ public struct EventRecord: Hashable, Codable, Sendable {
         public var tags: [String: String]?
         /// Whether it has left temporarily or permanently; only in the state `left`. Nil in batched changes.
         public var departure: Departure?
+        /// The state of its broker. Nil if its tags are not known yet, and in batched changes.
+        public var brokerState: MemberBrokerState?
+        /// The state before that, only in the event that reports the change.
+        public var formerBrokerState: MemberBrokerState?
 
         /// Creates a member.
         public init(id: String, name: String, address: String, state: MemberRecordState, incarnation: String) {

@@ -21,6 +21,8 @@ public struct MemberRecord: Hashable, Codable, Sendable {
     public var address: String
     /// Its state, as seen by the queried agent.
     public var state: MemberRecordState
+    /// The state of its broker; nil from an agent before 0.9.0.
+    public var brokerState: MemberBrokerState?
     /// Its incarnation, as `boot.refutations`. A string, because it exceeds the range of JSON numbers.
     public var incarnation: String
     /// Its failure domains, outermost first; empty if not known yet.

@@ -40,6 +40,8 @@ public struct Status: Hashable, Codable, Sendable {
         public var unavailable: Int?
         /// Partitions that the broker is reassigning, for Muster, an operator or another tool. Nil if there are none.
         public var reassigning: Int?
+        /// Partitions of new topics that are being created. They count as no fault. Nil if there are none.
+        public var creating: Int?
 
         /// Creates counts.
         public init(

@@ -45,5 +45,6 @@ extension ClusterUpdate.Member {
             id: record.id, name: record.name, address: record.address, state: record.state,
             incarnation: record.incarnation, domain: record.domain ?? [], tags: record.tags ?? [:],
             departure: record.departure)
+        (brokerState, formerBrokerState) = (record.brokerState ?? .unknown, record.formerBrokerState)
     }
 }

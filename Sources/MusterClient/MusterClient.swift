@@ -170,6 +170,11 @@ public final class MusterClient: Sendable {
         try await get(APIPath.partitions + (topic.map { "?topic=" + MusterClient.escape($0) } ?? ""))
     }
 
+    /// The partitions that have a replica on a member, whether it leads them or not.
+    public func partitions(on member: String) async throws(MusterClientError) -> [PartitionRecord] {
+        try await get(APIPath.partitions + "?member=" + MusterClient.escape(member))
+    }
+
     /// One partition.
     public func partition(_ topic: String, _ index: Int) async throws(MusterClientError) -> PartitionRecord {
         try await get("\(APIPath.partitions)/\(MusterClient.escape(topic))/\(index)")

@@ -43,6 +43,14 @@ import Testing
         #expect(bench.runs == ["0: a b", "110: a"])
     }
 
+    @Test func aBrokerThatIsDownCausesARunAtOnce() {
+        var (bench, line) = (Bench(), UpdateRecord.change(.updated, "a:alive"))
+        bench.take(.snapshot("a:alive"), thenWait: 20)
+        (line.member!.brokerState, line.member!.formerBrokerState) = (.down, .up)
+        bench.take(line, thenWait: 20)
+        #expect(bench.runs == ["0: a", "20: a"])
+    }
+
     @Test func aStreamOfChangesCausesARunEveryFiveSeconds() {
         var bench = Bench()
         bench.take(.snapshot(""), thenWait: 10)

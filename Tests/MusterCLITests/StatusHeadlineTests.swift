@@ -190,6 +190,26 @@ import Testing
         )
     }
 
+    @Test func onlyADeadBrokersReplicasAreRebuilt() {
+        let text = line {
+            ($0.members.dead, $0.absent) = (2, ["n4", "n5"])
+            $0.coordination.holds = [
+                .init(rule: "agent-missing", text: "its broker runs", subject: "n4", remainingSeconds: nil),
+                .init(rule: "recover-delay", text: "n5 is down", subject: "n5", remainingSeconds: 61),
+            ]
+        }
+        #expect(text.hasPrefix("not healthy: n5 is down: start it within 1m01s, or Muster rebuilds its replicas"))
+    }
+
+    @Test func theFirstLineIsNotRepeated() {
+        let status = status {
+            $0.faults = [FaultRecord(rule: "broker-silent", text: "n2 is silent", subject: "broker")]
+            $0.warnings = [ReasonRecord(rule: "broker-silent", text: "n2 is silent")]
+        }
+        let text = StatusTable.render(status, isColoured: false)
+        #expect(text.ranges(of: "n2 is silent").count == 1 && text.contains("broker-silent"))
+    }
+
     @Test func aMemberThatIsAway() {
         #expect(
             line {

@@ -42,6 +42,15 @@ extension UpdateRecord {
         #expect(events([.snapshot(before), .snapshot(after), .snapshot(after)]) == expected)
     }
 
+    @Test func aBrokersMissedChangeIsAnEventOfItsOwn() {
+        var (before, after) = (UpdateRecord.snapshot("a:alive b:alive"), UpdateRecord.snapshot("a:alive b:dead"))
+        for index in 0..<2 { (before.members![index].brokerState, after.members![index].brokerState) = (.up, .down) }
+        #expect(
+            events([before, after, after, before]).sorted() == [
+                "brokerDown a", "brokerDown b", "brokerUp a", "brokerUp b", "died b", "joined b",
+            ])
+    }
+
     @Test func aStaleSnapshotChangesNothing() {
         #expect(
             events([.snapshot("a:alive b:alive"), .snapshot("a:alive", stale: "alone"), .snapshot("a:alive b:alive")])

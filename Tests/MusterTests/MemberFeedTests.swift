@@ -1,9 +1,9 @@
-import Cluster
 import MusterAPI
 import SWIM
 import TestSupport
 import Testing
 
+@testable import Cluster
 @testable import Muster
 
 /// Events, tags and last words arrive in any order.
@@ -63,6 +63,7 @@ import Testing
                 let words = [
                     line.change?.rawValue ?? line.type.rawValue, member?.name, member?.domain?.first,
                     member?.tags?["role"], member?.departure?.rawValue,
+                    member?.formerBrokerState.map { "\($0) to \(member?.brokerState ?? .unknown)" },
                 ]
                 return words.compactMap(\.self).joined(separator: " ")
             }
@@ -83,6 +84,16 @@ import Testing
         bench.describe("n3", role: "gateway")
         #expect(bench.readNextView() == ["joined n3 r1 gateway"])
         #expect(bench.readNextView() == [] && bench.feed.deadline == nil)
+    }
+
+    @Test func everyChangeOfABrokerHasALineOfItsOwn() {
+        var bench = Bench()
+        bench.members["n2"]?.brokerFinding.state = .up
+        #expect(bench.readNextView() == ["updated n2 r1 broker unknown to up"])
+        bench.happen(.died, "n2")
+        bench.members["n2"]?.brokerFinding.state = .down
+        #expect(bench.readNextView() == ["died n2 r1 broker", "updated n2 r1 broker up to down"])
+        #expect(bench.readNextView() == [])
     }
 
     @Test func aJoinDoesNotWaitForEver() throws {

@@ -68,6 +68,8 @@ import Testing
                     group: GroupConfiguration(index: 1, epoch: 0, voters: [id], leader: id), bytes: 0, totalBytes: 0,
                     isCaughtUp: true)
             ])
+            guard case .member(.updated, let member) = await updates.next() else { throw Unexpected() }
+            #expect(member.formerBrokerState == .unknown && member.brokerState == .up)
             let route = RouteRecord(topic: "orders", index: 7, leader: "first", replicas: ["first"], inSync: ["first"])
             #expect(await updates.next() == .partitions(changed: [route], removed: []))
         }

@@ -184,7 +184,9 @@ import Testing
         let command = try #require(page.first { $0.hasPrefix("    ExecStart=") }).trimmingPrefix("    ExecStart=")
         try await LocalCluster.with { cluster in
             let names = ["n1", "n2", "n3"]
-            try cluster.start(names.map { ($0, $0) }, cluster: "system-test") { _ in }
+            try cluster.start(names.map { ($0, $0) }, cluster: "system-test") {
+                $0.more = "driver: {directory: {root: replicas}}\n"
+            }
             try await cluster.wait(for: "all", within: .seconds(10)) { await cluster.all(names, see: names, .alive) }
             try await cluster.agent("n2").client.updateTags(set: ["http": "192.0.2.2:80"])
             try await Program.writeScript(script, to: cluster.path("update-upstreams"))

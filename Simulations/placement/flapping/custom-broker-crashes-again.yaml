@@ -1,6 +1,6 @@
 # A broker that was written for Muster crashes four times, and is back each time before its last report expires.
 #
-# Why this exists: its agent notices nothing, so each rebalance would return its leaders.
+# Why this exists: unless these crashes count, each rebalance would return its leaders.
 format: 1
 name: custom-broker-crashes-again
 about: A broker that keeps losing its leaders beside a running agent is flapping.

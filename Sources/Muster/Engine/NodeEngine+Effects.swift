@@ -53,7 +53,8 @@ extension NodeEngine {
         let changes = effects.network.listChanges.map(\.event)
         if changes.contains(where: { $0.kind != .suspected && $0.kind != .refuted }) { remembering.noteChange(at: now) }
         // A subscriber must not take such a death for certain.
-        if node.membership.isCutOff || hasDoubts, watches.events.staleness == nil { publishView(at: now) }
+        let isInDoubt = node.membership.isCutOff || node.membership.isInMinority || hasDoubts
+        if isInDoubt, watches.events.staleness == nil { publishView(at: now) }
         listRevision &+= UInt64(changes.count)
         setup.hub.publish(changes)
         setup.wakeUps.wakeAll()

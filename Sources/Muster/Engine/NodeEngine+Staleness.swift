@@ -24,7 +24,7 @@ extension NodeEngine {
     func noteContact() {
         let time = node.membership.lastContact
         let (events, changes) = (watches.events.noteContact(at: time), watches.changes.noteContact(at: time))
-        if events || changes || hadDoubts != hasDoubts { publishing.isViewStale = true }
+        if events || changes || shownFacts != node.membership.stalenessFacts { publishing.isViewStale = true }
     }
 
     /// Publishes a view together with whether its members are current, and tells the subscribers if that has changed.
@@ -33,7 +33,7 @@ extension NodeEngine {
         // A view also has members that only groups name.
         let others = view.members.dropFirst().filter { $0.member.endpoint.port != 0 }
         let facts = node.membership.stalenessFacts
-        hadDoubts = hasDoubts
+        shownFacts = facts
         func members() -> [Member] { others.map(\.member) }
         func hasTags() -> Bool {
             others.allSatisfy { !$0.areAttributesAwaited && ($0.areAttributesCurrent || !$0.member.state.isPresent) }

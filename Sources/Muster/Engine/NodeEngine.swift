@@ -88,8 +88,9 @@ final class NodeEngine {
     var eventCounts = [UInt64](repeating: 0, count: MembershipEvent.Kind.allCases.count)
     /// The revision of the member list: 1 at the start, and one more with each change.
     var listRevision: UInt64 = 1
-    /// Whether the node had members to check when its view was last published.
-    var hadDoubts: Bool = false
+    /// What the member list said about itself when the view was last published.
+    var shownFacts: StalenessWatch.Facts?
+    private var brokerStates: BrokerStateWatch = BrokerStateWatch()
     /// The last member that was reported to own this node's name.
     var nameWinner: Member?
     /// The differences between members' settings that were logged.
@@ -511,14 +512,16 @@ extension NodeEngine {
         let survey = node.partitionSurvey
         if !survey.isLarge { partitions = survey.views(after: partitions) }
         var view = node.view(at: now, showing: partitions)
-        publishing.viewExpiry = view.lifetime(with: settings).map { now + $0 }
+        let haveBrokersChanged = brokerStates.apply(to: &view, settings, at: now)
+        let expiries = [view.lifetime(with: settings).map { now + $0 }, brokerStates.deadline]
+        publishing.viewExpiry = expiries.compactMap(\.self).min()
         // Before it joins, the logic does not know when it started.
         view.limitOwnAges(to: now - min(now, startTime))
         log(coordinationLog.note(view, at: now))
         publishWithStaleness(view, revision: listRevision, at: now)
         publishing.noteView(from: Instant(nanoseconds: now.nanoseconds - work), to: .now())
         publishing.isViewStale = !survey.isShown(by: partitions)
-        setup.wakeUps.wakeForView()
+        if haveBrokersChanged { setup.wakeUps.wakeAll() } else { setup.wakeUps.wakeForView() }
         noteDifferences(setup.published.view(at: now).warnings, at: now)
     }
 

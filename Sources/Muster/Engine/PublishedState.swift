@@ -117,7 +117,7 @@ extension ClusterView {
         // A node that has just started does not miss the members that it has not heard of.
         let own = members.prefix(1).compactMap { remaining($0, of: settings.reportPatience) }
         let dead = members.filter { $0.member.state == .dead }.compactMap { remaining($0, of: settings.recoverAfter) }
-        return (own + dead).min()
+        return (own + dead + topics.compactMap(\.newFor)).min()
     }
 
     /// Limits the ages of this node's own states to the age of the node.

@@ -1,4 +1,5 @@
 import Cluster
+import MusterAPI
 import SWIM
 
 /// A published view with an index of its members. All subscribers share it, and it is made only if there is one.
@@ -19,6 +20,8 @@ struct Edition: Sendable {
         /// Whether it seems to be gone, and its last labels may arrive at any moment.
         var areLabelsAwaited: Bool
         var isGoneForGood: Bool
+        /// Nil while nothing shows whether it has a broker.
+        var brokerState: MemberBrokerState?
     }
 
     let view: ClusterView
@@ -49,6 +52,7 @@ extension Edition.Entry {
         self.init(
             member: view.member, labels: attributes.map { Edition.Labels(domain: $0.domain, tags: $0.tagsByKey) },
             areLabelsCurrent: view.areAttributesCurrent, areLabelsAwaited: view.areAttributesAwaited,
-            isGoneForGood: view.isGoneForGood)
+            isGoneForGood: view.isGoneForGood,
+            brokerState: attributes == nil && view.brokerState == .unknown ? nil : MemberBrokerState(view.brokerState))
     }
 }

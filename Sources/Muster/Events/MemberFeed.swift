@@ -42,6 +42,8 @@ struct MemberFeed {
     private var absent: [MemberID: Description] = [:]
     /// The present members that were told without the labels of their process, and with which ones instead.
     private var provisional: [MemberID: Edition.Labels?] = [:]
+    /// The states of the brokers, as they were told. Only a line of its own changes one, so that no handler misses that.
+    private var brokers: [MemberID: MemberBrokerState] = [:]
     private var lines: [UpdateRecord] = []
 
     init(tellsTags: Bool) {
@@ -88,12 +90,16 @@ struct MemberFeed {
     private mutating func restart(with members: [Member], _ edition: Edition) {
         tellWaiting(edition) { $0.event.kind == .died }
         (waiting, absent, provisional, compared) = ([:], [:], [:], (edition.members, edition.number))
+        brokers = [:]
         var line = UpdateRecord(.snapshot)
         line.members = members.map { member in
             let description = describe(member, revision: revision ?? 0, edition)
             if !member.state.isPresent { absent[member.id] = description }
             noteProvisional(description, edition)
-            return description.record
+            brokers[member.id] = edition.members[member.id]?.brokerState
+            var record = description.record
+            record.brokerState = brokers[member.id]
+            return record
         }
         lines.append(line)
     }
@@ -130,7 +136,7 @@ struct MemberFeed {
             absent[member.id] = member.state.isPresent ? nil : description
         }
         if due.event.kind != .nameConflict { noteProvisional(description, edition) }
-        append(.change, EventRecord.Change(due.event.kind), description)
+        append(.change, EventRecord.Change(due.event.kind), description, edition)
     }
 
     /// A subscriber that follows tags gets them anyway.
@@ -141,9 +147,14 @@ struct MemberFeed {
         provisional[member.id] = tellsTags || isCurrent || !member.state.isPresent ? nil : .some(description.labels)
     }
 
-    private mutating func append(_ kind: UpdateRecord.Kind, _ change: EventRecord.Change?, _ description: Description) {
+    private mutating func append(
+        _ kind: UpdateRecord.Kind, _ change: EventRecord.Change?, _ description: Description, _ edition: Edition
+    ) {
         var line = UpdateRecord(kind)
+        let id = description.member.id
         (line.change, line.member) = (change, description.record)
+        line.member?.brokerState = brokers[id] ?? edition.members[id]?.brokerState
+        brokers[id] = change == .forgotten || change == .nameConflict ? nil : line.member?.brokerState
         lines.append(line)
     }
 
@@ -180,7 +191,27 @@ struct MemberFeed {
             guard let entry = edition.members[due.event.member.id] else { return true }
             return due.event.member.state.isPresent ? entry.areLabelsCurrent : !entry.areLabelsAwaited
         }
+        tellBrokers(edition)
         compared = (edition.members, edition.number)
+    }
+
+    private mutating func tellBrokers(_ edition: Edition) {
+        let changed = edition.members.values.filter { entry in
+            let id = entry.member.id
+            // A view also has members that only groups name.
+            guard let state = entry.brokerState, entry.member.state.isPresent || absent[id] != nil else { return false }
+            // A stop must not wait for the tags of a member that the subscriber knows.
+            return state != brokers[id] && (waiting[id] == nil || state == .down && brokers[id] != nil)
+        }
+        for entry in changed.sorted(by: { $0.member.name < $1.member.name }) {
+            let id = entry.member.id
+            if let earlier = waiting.removeValue(forKey: id) { tell(earlier, edition) }
+            let former = brokers.updateValue(entry.brokerState ?? .unknown, forKey: id)
+            // Where there is no broker, the line with the tags says so.
+            guard former != nil || entry.brokerState != .noBroker && entry.brokerState != .unknown else { continue }
+            append(.change, .updated, absent[id] ?? Description(member: entry.member, labels: entry.labels), edition)
+            lines[lines.count - 1].member?.formerBrokerState = former ?? .unknown
+        }
     }
 
     private mutating func tellLateLabels(_ edition: Edition) {
@@ -188,7 +219,7 @@ struct MemberFeed {
             .filter { $0.areLabelsCurrent && waiting[$0.member.id] == nil }
         for entry in arrived.sorted(by: { $0.member.name < $1.member.name }) {
             guard let told = provisional.removeValue(forKey: entry.member.id), told != entry.labels else { continue }
-            append(.change, .updated, Description(member: entry.member, labels: entry.labels))
+            append(.change, .updated, Description(member: entry.member, labels: entry.labels), edition)
         }
     }
 
@@ -201,7 +232,8 @@ struct MemberFeed {
         }
         for entry in changed.sorted(by: { $0.member.name < $1.member.name }) {
             absent[entry.member.id]?.labels = entry.labels
-            append(.tags, nil, absent[entry.member.id] ?? Description(member: entry.member, labels: entry.labels))
+            append(
+                .tags, nil, absent[entry.member.id] ?? Description(member: entry.member, labels: entry.labels), edition)
         }
     }
 
@@ -212,7 +244,7 @@ struct MemberFeed {
         let gone = stopped.map { describe($0.member, revision: edition.revision, edition) }.filter(\.isGoneForGood)
         for description in gone.sorted(by: { $0.member.name < $1.member.name }) {
             absent[description.member.id] = description
-            append(.change, .left, description)
+            append(.change, .left, description, edition)
         }
     }
 }

@@ -15,6 +15,19 @@ extension MemberRecordState {
     }
 }
 
+extension MemberBrokerState {
+    /// The same state in the API.
+    package init(_ state: MemberView.BrokerState) {
+        self =
+            switch state {
+            case .up: .up
+            case .down: .down
+            case .unknown: .unknown
+            case .noBroker: .noBroker
+            }
+    }
+}
+
 extension EventRecord.Change {
     init(_ kind: MembershipEvent.Kind) {
         self =

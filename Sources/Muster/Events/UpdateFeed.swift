@@ -4,8 +4,8 @@ import SWIM
 
 /// Makes all lines of one subscriber, and numbers them. A plain value: no lock, no task, no clock.
 struct UpdateFeed {
-    /// For how long after the node's start a snapshot of the partitions waits at most until the node has heard the
-    /// others and the brokers. Otherwise a program would lose all its routes whenever its agent restarts.
+    /// For how long after the node's start a snapshot waits at most until the node has heard the others and the brokers.
+    /// Otherwise a program would lose its routes and its brokers whenever its agent restarts.
     static let startPatience: Nanoseconds = .seconds(5)
 
     /// For how long after the node's start such a snapshot is stale if a broker has never reported.
@@ -16,6 +16,8 @@ struct UpdateFeed {
     private let expectsOthers: Bool
     /// Whether a snapshot is stale while the first reports of brokers are missing.
     private let awaitsReports: Bool
+    /// Whether the subscriber may know brokers from an earlier process of the node.
+    private let mayKnowBrokers: Bool
     private var members: MemberFeed
     /// Nil before the first snapshot, and if partitions were not asked for.
     private var routes: RouteFeed?
@@ -36,7 +38,7 @@ struct UpdateFeed {
     /// - Parameter mayKnowRoutes: whether the subscriber may have routes from an earlier process of the node.
     init(_ subjects: ClusterUpdate.Subjects, expectsOthers: Bool, mayKnowRoutes: Bool = true) {
         awaitsReports = mayKnowRoutes && subjects.contains(.partitions)
-        self.subjects = subjects
+        (self.subjects, mayKnowBrokers) = (subjects, mayKnowRoutes)
         self.expectsOthers = expectsOthers
         members = MemberFeed(tellsTags: subjects.contains(.tags))
     }
@@ -48,7 +50,7 @@ struct UpdateFeed {
     }
 
     /// Whether a view can cause a line without an event.
-    var needsViews: Bool { subjects.contains(.partitions) || members.needsViews }
+    var needsViews: Bool { subjects.contains(.partitions) || postponed != nil || members.needsViews }
 
     /// The next line; nil if everything that was taken has been told.
     mutating func next() -> UpdateRecord? {
@@ -78,12 +80,12 @@ struct UpdateFeed {
         // A node that stops before it has caught up would only replace what the subscriber knows by less.
         guard !areLast || reportsDueAt != nil || edition.staleness == nil else { return }
         var elements = elements
-        if subjects.contains(.partitions) {
+        if subjects.contains(.partitions) || postponed != nil || awaitsBrokers(edition.view) {
             elements = elements.filter { !postpone($0, edition.view, at: now) }
             if let (list, revision, until) = postponed {
                 guard areLast || until <= now || isInformed(edition.view) else { return }
                 (postponed, elements) = (nil, [list.snapshot(revision: revision)])
-                routes = RouteFeed(edition)
+                if subjects.contains(.partitions) { routes = RouteFeed(edition) }
             } else {
                 routes?.take(edition, at: now)
             }
@@ -124,7 +126,14 @@ struct UpdateFeed {
         return postponed != nil
     }
 
+    /// Whether the first snapshot would call a broker unknown only because this node has just started.
+    private func awaitsBrokers(_ view: ClusterView) -> Bool {
+        mayKnowBrokers && reportsDueAt == nil && view.lacksBrokerStates
+            && view.members.first?.stateAge ?? 0 < UpdateFeed.startPatience
+    }
+
     private func isInformed(_ view: ClusterView) -> Bool {
+        guard subjects.contains(.partitions) else { return !view.lacksBrokerStates }
         guard !view.isCatchingUp, view.members.count > 1 || !expectsOthers else { return false }
         // If all agents have restarted, they agree at once, because none has polled its broker yet.
         return !view.members.contains {
@@ -134,6 +143,13 @@ struct UpdateFeed {
 }
 
 extension ClusterView {
+    fileprivate var lacksBrokerStates: Bool {
+        members.contains {
+            $0.member.state.isPresent && $0.attributes != nil && $0.brokerState == .unknown
+                && (!$0.hasReported || $0.isReportFormer)
+        }
+    }
+
     /// Whether a present member has a broker of which nothing is known yet.
     fileprivate var lacksFirstReports: Bool {
         members.contains { $0.member.state.isPresent && $0.attributes?.willReport == true && !$0.hasReported }

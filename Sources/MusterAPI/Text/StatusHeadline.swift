@@ -117,9 +117,13 @@ package enum StatusHeadline {
             let stranded = status.partitions.withoutMajority + status.partitions.withoutReplica
             let exception =
                 stranded == 0 ? "" : ", except for \(Units.count(stranded, "stranded \(status.noun ?? "partition")"))"
+            // The replicas of a broker that runs without its agent stay.
+            let running = waits.filter { $0.rule == "agent-missing" }.compactMap(\.subject)
+            let lost = running.isEmpty ? nil : status.absent?.filter { !running.contains($0) }
+            let (verb, it, its) = lost?.count ?? count == 1 ? ("is", "it", "its") : ("are", "them", "their")
             return
-                "\(who) \(verb) down: start \(count == 1 ? "it" : "them") within \(Units.duration(delay)), or Muster "
-                + "rebuilds \(count == 1 ? "its" : "their") replicas on nodes with capacity\(exception)\(shortcut)"
+                "\(lost?.joined(separator: ", ") ?? who) \(verb) down: start \(it) within \(Units.duration(delay)), or Muster "
+                + "rebuilds \(its) replicas on nodes with capacity\(exception)\(shortcut)"
         }
         if let hold = waits.first { return HoldText.plain(hold) }
         if status.members.dead == 0, let moves = status.moves, moves.waiting + moves.running > 0 {

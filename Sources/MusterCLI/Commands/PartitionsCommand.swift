@@ -25,18 +25,22 @@ struct PartitionsCommand: AsyncParsableCommand {
                 EXAMPLES
                   muster partitions list
                   muster partitions list --topic orders
+                  muster partitions list --node n3
                   muster partitions list --under-replicated
                   muster partitions list --json | jq '.[] | select(.leader == null)'
 
                 EXIT STATUS
                   0 done
                   1 no agent is listening
-                  3 there is no such topic
+                  3 there is no such topic or node
                   4 the agent did not respond within --timeout
                 """)
 
         @Option(help: "Show only partitions of this topic. Can be repeated.")
         var topic: [String] = []
+
+        @Option(help: ArgumentHelp("Show only partitions with a replica on this node.", valueName: "name"))
+        var node: String?
 
         @Flag(help: "Show only under-replicated partitions.")
         var underReplicated = false
@@ -45,8 +49,11 @@ struct PartitionsCommand: AsyncParsableCommand {
         var query: QueryOptions
 
         private func partitions(_ client: MusterClient) async throws -> [PartitionRecord] {
-            var partitions = topic.isEmpty ? try await client.partitions() : []
+            var partitions = topic.isEmpty && node == nil ? try await client.partitions() : []
             for name in Set(topic).sorted() { partitions += try await client.partitions(topic: name) }
+            if let node {
+                partitions = try await client.partitions(on: node).filter { topic.isEmpty || topic.contains($0.topic) }
+            }
             return partitions.filter { $0.underReplicated || !underReplicated }
         }
 

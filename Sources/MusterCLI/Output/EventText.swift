@@ -20,12 +20,16 @@ struct EventText {
         case .snapshot:
             return (record.members ?? []).map { member in
                 let state = MemberTable.style(member.state).apply(member.state.rawValue, isColoured)
-                return line(record.revision, "present", member, [state])
+                return line(record.revision, "present", member, [state] + broker(of: member))
             }
         case .change, .tags:
             guard let member = record.member else { return [] }
-            let word = EventText.style(record.change).apply(record.change?.rawValue ?? record.type.rawValue, isColoured)
-            return [line(record.revision, word, member, [member.incarnation])]
+            guard member.formerBrokerState == nil else {
+                let word = MemberTable.style(member.brokerState).apply(record.kind, isColoured)
+                return [line(record.revision, word, member, [member.incarnation])]
+            }
+            let word = EventText.style(record.change).apply(record.kind, isColoured)
+            return [line(record.revision, word, member, [member.incarnation] + broker(of: member))]
         case .partitions:
             let start = "\(record.revision)  partition  "
             return (record.partitions ?? []).map { start + text($0) }
@@ -39,6 +43,11 @@ struct EventText {
         let tags = (member.tags ?? [:]).sorted { $0.key < $1.key }.map { "\($0.key)=\($0.value)" }
         let more = [departure, domain.printable, tags.joined(separator: ",").printable].filter { !$0.isEmpty }
         return (["\(revision)", word, member.name, member.address] + details + more).joined(separator: "  ")
+    }
+
+    private func broker(of member: EventRecord.Member) -> [String] {
+        guard let state = member.brokerState, state != .noBroker else { return [] }
+        return [MemberTable.style(state).apply("broker \(state.rawValue)", isColoured)]
     }
 
     private func text(_ route: RouteRecord) -> String {

@@ -8,13 +8,17 @@ enum MemberTable {
         let isDirected = members.contains { $0.scheduling != "up" }
         // Protocol versions differ during an upgrade.
         let areMixed = isWide || Set(members.compactMap(\.protocolVersion)).count > 1
-        let identity: [Table.Column] = isWide ? ["VERSION", "KEY", "BROKER", "INCARNATION", "ID"] : []
+        let hasBrokers = members.contains { $0.brokerState ?? .noBroker != .noBroker }
+        let identity: [Table.Column] = isWide ? ["VERSION", "KEY", "BROKER ID", "INCARNATION", "ID"] : []
         let hasBytes = members.contains { $0.bytes ?? 0 > 0 }
         let hasTraffic = members.contains { $0.traffic != nil }
         var loads: [Table.Column] = hasBytes ? [.init("BYTES", isNumber: true)] : []
         if hasTraffic { loads += [.init("WRITES", isNumber: true), .init("AS LEADER", isNumber: true), "HOTTEST"] }
+        var states: [Table.Column] = ["NAME", "STATE", "SINCE"]
+        if hasBrokers { states.append("BROKER") }
+        if isDirected { states.append("DIRECTIVE") }
         var table = Table(
-            ["NAME", "STATE", "SINCE"] + (isDirected ? ["DIRECTIVE"] : [])
+            states
                 + [
                     "ADDRESS", "DOMAIN", .init("WEIGHT", isNumber: true), .init("REPLICAS", isNumber: true),
                     .init("LEADS", isNumber: true),
@@ -25,6 +29,7 @@ enum MemberTable {
                 .init(member.name), .init(member.state.rawValue, style(member.state)),
                 .init(Units.duration(member.stateSeconds)),
             ]
+            if hasBrokers { row.append(.init(member.brokerState?.rawValue ?? "-", style(member.brokerState))) }
             if isDirected { row.append(.init(scheduling(member), member.scheduling == "up" ? .plain : .yellow)) }
             row += [
                 .init(member.address.isEmpty ? "-" : member.address),
@@ -59,8 +64,9 @@ enum MemberTable {
     static func lines(_ members: [MemberRecord]) -> [WatchedLine] {
         members.map { member in
             let asked = scheduling(member)
+            let broker = member.brokerState.flatMap { $0 == .noBroker ? nil : "  broker \($0.rawValue)" } ?? ""
             return WatchedLine(
-                "\(member.name)  \(member.state.rawValue)" + (asked == "-" ? "" : "  \(asked)")
+                "\(member.name)  \(member.state.rawValue)\(broker)" + (asked == "-" ? "" : "  \(asked)")
                     + "  \(Units.count(member.replicas, "replica"))  leads \(member.leaders)")
         }
     }
@@ -72,6 +78,15 @@ enum MemberTable {
         case .suspect: .yellow
         case .dead: .red
         case .left: .dim
+        }
+    }
+
+    static func style(_ state: MemberBrokerState?) -> Style {
+        switch state {
+        case .up: .green
+        case .unknown: .yellow
+        case .down: .red
+        case .noBroker, nil: .plain
         }
     }
 

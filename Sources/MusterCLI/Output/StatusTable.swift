@@ -47,7 +47,11 @@ enum StatusTable {
                     "another node has the name \(winner.name), and is older: \(winner.id) at \(winner.address)", .red),
             ])
         }
-        for warning in status.warnings { table.add(["warning", .init("\(warning.rule): \(warning.text)", .yellow)]) }
+        let first = status.isHealthy ? nil : (status.problems ?? StatusHeadline.problems(status)).first
+        for warning in status.warnings {
+            let text = warning.text == first ? "see the first line" : warning.text
+            table.add(["warning", .init("\(warning.rule): \(text)", .yellow)])
+        }
         table.add([
             "members",
             .init(

@@ -18,7 +18,7 @@ extension MemberRecord {
             replicasToMove: view.replicasToMove,
             tags: view.attributes?.tagsByKey ?? [:],
             replicas: view.replicas, leaders: view.leaders, stateSeconds: Double(view.stateAge) / 1e9)
-        protocolVersion = view.protocolVersion
+        (protocolVersion, brokerState) = (view.protocolVersion, MemberBrokerState(view.brokerState))
         broker = view.attributes?.brokerName
         if view.isBrokerCordoned, member.state.isPresent { brokerCordoned = true }
         version = view.attributes?.release

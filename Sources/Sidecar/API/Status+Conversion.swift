@@ -36,6 +36,7 @@ extension Status {
         if !reports.isEmpty { disks = Dictionary(reports) { first, _ in first } }
         if tally.leaderUnknown > 0 { partitions.leaderUnknown = tally.leaderUnknown }
         remedies = view.remedies(for: health).map(RemedyRecord.init)
+        if !view.creating.isEmpty { partitions.creating = view.creating.count }
         partitions.unavailable = tally.unavailable
         partitions.reassigning = tally.reassigning > 0 ? tally.reassigning : nil
         let missed = AgentQueries.missedMembers(current, voters: tally.away).prefix(10)

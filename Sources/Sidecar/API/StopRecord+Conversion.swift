@@ -75,7 +75,8 @@ private struct StopWords {
         reasons += [answer.unseen, answer.unplaced].map { $0.map { "Muster cannot see \($0)" } }
         if !answer.slow.isEmpty {
             reasons.append(
-                "the broker on \(answer.slow.map(names).joined(separator: ", ")) is slow, so its state is unknown")
+                "the broker on \(answer.slow.map(names).joined(separator: ", ")) is slow or down, so its replicas are in doubt"
+            )
         }
         if answer.isBlind || answer.needsLook {
             reasons.append("this agent cannot query its own broker about that node ('muster status' says why)")

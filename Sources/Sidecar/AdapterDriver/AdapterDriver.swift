@@ -38,7 +38,8 @@ struct AdapterDriver: BrokerDriver {
         let (events, inbox) = AsyncStream.makeStream(of: AdapterLoop.Event.self)
         let session = AdapterSession(
             node: context.adapterInput, expectedName: brokerName, looks: looks, changes: changes,
-            memory: AdapterMemoryKeeper(file: file, saved: memory), willThrottle: { inbox.yield(.willThrottle) })
+            memory: AdapterMemoryKeeper(file: file, saved: memory), willThrottle: { inbox.yield(.willThrottle) },
+            onBrokerStop: { inbox.yield(.brokerStopped) })
         exchange.freshLooks.open { inbox.yield(.question) }
         defer { exchange.freshLooks.close() }
         exchange.restartAdapter.withLock { $0 = { inbox.yield(.reloaded($0)) } }

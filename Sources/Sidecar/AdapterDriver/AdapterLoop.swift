@@ -11,6 +11,7 @@ struct AdapterLoop {
         case stepsChanged([ReplicaStep])
         case question
         case willThrottle
+        case brokerStopped
         case polled(AdapterSession.Sight, questions: [FreshLooks.Waiter])
         case changed([AdapterSession.Change])
         case reloaded(AdapterSuccessor)
@@ -46,7 +47,7 @@ struct AdapterLoop {
         inbox.yield(.deadline)
         let removesThrottles = await withDiscardingTaskGroup { requests in
             for await event in events {
-                handle(event)
+                await handle(event)
                 while let action = scheduler.next(at: .now()) {
                     if case .stop(let removesThrottles) = action { return removesThrottles }
                     perform(action, in: &requests)
@@ -59,12 +60,13 @@ struct AdapterLoop {
         return await session.stop(removesThrottles: removesThrottles)
     }
 
-    private mutating func handle(_ event: Event) {
+    private mutating func handle(_ event: Event) async {
         switch event {
         case .deadline: timer.take()?.task.cancel()
         case .stepsChanged(let steps): scheduler.stepsChanged(to: steps, at: .now())
         case .question: if exchange.freshLooks.isAsked { scheduler.requestFreshPoll() }
         case .willThrottle: scheduler.willThrottle()
+        case .brokerStopped: await session.reportBrokerStop()
         case .polled(let sight, let questions):
             if !sight.isCancelled { pollLog.take(sight) }
             scheduler.pollEnded(sight.outcome, at: .now())

@@ -1,3 +1,5 @@
+import Dispatch
+import Glibc
 import Synchronization
 import SystemCalls
 
@@ -5,12 +7,13 @@ import SystemCalls
 ///
 /// Either may retire it. It then takes no further request, and is killed once the other one has its response.
 final class AdapterProcess: Sendable {
-    private static let variable = "MUSTER_CHANGE_PIPES"
+    private static let variables: [String] = ["MUSTER_CHANGE_PIPES", "MUSTER_DOWN_PIPE"]
     private static let greeting = Array("ready\n".utf8)
 
     private struct State {
         var requests = 1
         var isRetired = false
+        var isListenedTo: Bool = false
         /// From `waitpid`; nil until the process is reaped.
         var status: Int32?
         var greeting = Collected(limit: AdapterProcess.greeting.count + 1, isBounded: true)
@@ -22,7 +25,7 @@ final class AdapterProcess: Sendable {
     /// Starts the process, and begins its first request.
     init(_ command: BrokerCommand, hasChangePipes: Bool) throws(FileError) {
         var environment = command.environment
-        environment[Self.variable] = hasChangePipes ? "1" : nil
+        for name in Self.variables { environment[name] = hasChangePipes ? "1" : nil }
         child = try CommandProcess(
             path: command.path, arguments: command.arguments, environment: environment, input: nil,
             hasExtraPipes: hasChangePipes)
@@ -37,6 +40,24 @@ final class AdapterProcess: Sendable {
             if state.greeting.bytes != Self.greeting { state.greeting.drain(pipes.output) }
             return !state.isRetired && state.greeting.bytes == Self.greeting
         }
+    }
+
+    /// From now on, calls a function whenever the adapter writes that its broker is down. Later calls do nothing.
+    func listen(_ onBrokerStop: @escaping @Sendable () -> Void) {
+        guard let notices = child.notices, !state.withLock({ exchange(&$0.isListenedTo, with: true) }) else { return }
+        // The source outlives this value, until the end of the process closes the pipe.
+        let descriptor = fcntl(notices, F_DUPFD_CLOEXEC, 0)
+        guard descriptor >= 0 else { return }
+        let source = DispatchSource.makeReadSource(fileDescriptor: descriptor)
+        source.setEventHandler {
+            var bytes = [UInt8](repeating: 0, count: 512)
+            let count = read(descriptor, &bytes, bytes.count)
+            guard count >= 0 else { return }
+            // A program that prints anything else there does not know this pipe.
+            if bytes.prefix(count).starts(with: "down\n".utf8) { onBrokerStop() } else { source.cancel() }
+        }
+        source.setCancelHandler { close(descriptor) }
+        source.activate()
     }
 
     /// Returns false if the process takes no more requests. Otherwise ``endRequest(retiring:)`` has to follow.

@@ -22,6 +22,8 @@ struct AdapterProgram: ~Copyable {
     /// The program, the timeout of an answer, and its largest size.
     private(set) var command: BrokerCommand
     private let role: Role
+    /// Is called when the program writes that its broker is down.
+    private let onBrokerStop: (@Sendable () -> Void)?
     /// The process that got the last request.
     private var process: AdapterProcess?
     /// Whether that process belongs to the program that polls.
@@ -29,7 +31,8 @@ struct AdapterProgram: ~Copyable {
     /// Whether the process has already answered a request.
     private var hasAnswered = false
 
-    init(command: BrokerCommand, role: Role = .alone) {
+    init(command: BrokerCommand, role: Role = .alone, onBrokerStop: (@Sendable () -> Void)? = nil) {
+        self.onBrokerStop = onBrokerStop
         self.command = command
         self.role = role
     }
@@ -62,6 +65,7 @@ struct AdapterProgram: ~Copyable {
             } catch {
                 return BrokerCommand.Run(output: .failure(.notStarted(reason: error.description)), errors: [])
             }
+            if let onBrokerStop { running.listen(onBrokerStop) }
             switch converse(running, line, until: deadline, errors: &errors, isCancelled) {
             case .answer(let answer):
                 hasAnswered = true

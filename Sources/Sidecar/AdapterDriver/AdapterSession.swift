@@ -91,14 +91,16 @@ final class AdapterSession: Sendable {
     /// Creates a session. The programs are started by the first request.
     init(
         node: @escaping @Sendable (AdapterInput) async -> AdapterOutput?, expectedName: String?, looks: BrokerCommand,
-        changes: BrokerCommand, memory: AdapterMemoryKeeper, willThrottle: @escaping @Sendable () -> Void = {}
+        changes: BrokerCommand, memory: AdapterMemoryKeeper, willThrottle: @escaping @Sendable () -> Void = {},
+        onBrokerStop: @escaping @Sendable () -> Void = {}
     ) {
         self.willThrottle = willThrottle
         self.node = node
         self.expectedName = expectedName
         self.memory = memory
         let shared = SharedAdapter()
-        looker = Mutex(Looker(program: AdapterProgram(command: looks, role: .polls(shared))))
+        looker = Mutex(
+            Looker(program: AdapterProgram(command: looks, role: .polls(shared), onBrokerStop: onBrokerStop)))
         changer = Mutex(AdapterProgram(command: changes, role: .changes(shared)))
     }
 
@@ -184,6 +186,8 @@ final class AdapterSession: Sendable {
         return Sight(
             output: checked, hidden: reading?.heading.hidden ?? 0, isNarrow: reading?.isNarrow ?? false, errors: errors)
     }
+
+    func reportBrokerStop() async { _ = await tell(.stopped) }
 
     func reportOverduePoll(beganAt: Instant) async { _ = await tell(.overdue(beganAt: beganAt)) }
 

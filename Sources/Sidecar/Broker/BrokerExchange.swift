@@ -34,7 +34,7 @@ final class BrokerExchange: Sendable {
         var rules = BrokerRules()
         /// How often a command has reported again after a failure.
         var returns: UInt64 = 0
-        /// When the broker last closed its stream.
+        /// When the broker closed its stream; nil once it has opened another one, or the node knows.
         var closedAt: Time?
 
         /// Tells the node what has come with a report.
@@ -43,9 +43,10 @@ final class BrokerExchange: Sendable {
         mutating func announce(_ told: BrokerRules?, run: UInt64) {
             guard let node else { return }
             let run = "\(node.envelope.incarnation) \(run)"
-            guard told != nil || run != rules.run || rules.overdueSeconds != nil else { return }
+            guard told != nil || run != rules.run || rules.overdueSeconds != nil || rules.isStopped else { return }
             rules = told ?? rules
-            (rules.run, rules.overdueSeconds) = (run, nil)
+            // A report may have been on its way when the broker crashed.
+            (rules.run, rules.overdueSeconds, rules.isStopped) = (run, nil, rules.isStopped && !machine.isWatched)
             node.context.announce(rules)
         }
 
@@ -63,6 +64,14 @@ final class BrokerExchange: Sendable {
                 else { return }
                 rules.overdueSeconds = UInt64(max(1, reportedAt.duration(to: now).components.seconds))
             }
+            node?.context.announce(rules)
+        }
+
+        /// Tells the node that the broker has stopped, or that it had only lost its connection.
+        mutating func announce(isStopped: Bool) {
+            closedAt = nil
+            guard rules.isStopped != isStopped, !machine.isEnded else { return }
+            rules.isStopped = isStopped
             node?.context.announce(rules)
         }
 
@@ -103,8 +112,10 @@ final class BrokerExchange: Sendable {
     /// The shortest pause between two calls of ``advance()`` in ``keepTime()``.
     static let tick = Duration.milliseconds(200)
 
-    /// How long a broker may take to open its stream again, and how late its report may be.
+    /// How late a broker's report may be.
     private static let grace: Duration = .seconds(2)
+    /// How long a broker may take to open its stream again.
+    private static let reconnectTime: Duration = .milliseconds(100)
 
     /// The driver's kind, as in the configuration.
     let driver: String
@@ -165,6 +176,7 @@ final class BrokerExchange: Sendable {
             let outcome = state.machine.advance(to: now)
             // This is called under the lock, so that no later report arrives before it.
             if outcome.hasExpired { state.node?.context.reportAbsence() }
+            if let closedAt = state.closedAt, closedAt + Self.reconnectTime <= now { state.announce(isStopped: true) }
             let isLate = isReportLate(state, at: now)
             state.announceDoubt(isLate: isLate, at: now)
             return outcome
@@ -173,16 +185,11 @@ final class BrokerExchange: Sendable {
         if hasExpired { logExpiry() }
     }
 
-    /// Whether the broker may have crashed since its last report: its command fails, or it has closed its stream, or it
-    /// has missed a report.
+    /// Whether the broker may have crashed since its last report: its command fails, or it has missed a report.
     private func isReportLate(_ state: borrowing State, at now: Time) -> Bool {
         guard let reportedAt = state.machine.account.reportedAt, reportedAt + Self.grace <= now else { return false }
         // A command has no session, and its own interval.
         guard state.machine.session > 0 else { return state.troubles.contains(.look) }
-        if let closedAt = state.closedAt, !state.machine.isWatched, reportedAt <= closedAt, closedAt + Self.grace <= now
-        {
-            return true
-        }
         return reportedAt + .seconds(settings.reportSeconds) + Self.grace <= now
     }
 
@@ -223,6 +230,8 @@ final class BrokerExchange: Sendable {
                 let (number, opening, waiter) = try state.machine.open(
                     since: since, session: session, isSameIncarnation: incarnation == node.envelope.incarnation,
                     at: now)
+                // A broker that has restarted is up with its first report.
+                state.announce(isStopped: state.rules.isStopped && opening != .resumed)
                 if opening == .takeover { state.note("a broker took over from another one", .takeover, at: now) }
                 return .success((Stream(number: number, session: state.machine.session), opening, waiter))
             } catch {
@@ -301,14 +310,22 @@ final class BrokerExchange: Sendable {
         { node.context.name($0) ?? $0.description }
     }
 
-    /// Closes a stream. The broker's session continues.
+    /// Closes a stream. The broker's session continues, but it counts as down unless it opens another one at once.
     func close(_ stream: Stream) {
         let now = now()
-        let waiter = state.withLock { state in
-            state.closedAt = now
-            return state.machine.close(stream.number)
+        let (waiter, wasLast) = state.withLock { state in
+            let wasWatched = state.machine.isWatched
+            let waiter = state.machine.close(stream.number)
+            let wasLast = wasWatched && !state.machine.isWatched
+            if wasLast { state.closedAt = now }
+            return (waiter, wasLast)
         }
         waiter?.resume()
+        guard wasLast else { return }
+        Task { [weak self] in
+            try await Task.sleep(for: Self.reconnectTime, clock: .suspending)
+            self?.advance()
+        }
     }
 
     // MARK: - The broker's messages

@@ -39,6 +39,10 @@ extension AgentQueries {
         }
         states.append(("draining", view.members.count(where: isDraining)))
         var families = [MetricFamily("muster_members", "Number of members, by state.", by: "state", states)]
+        let brokers = [MemberView.BrokerState.up, .down, .unknown].map { state in
+            (state.rawValue, members.count { $0.brokerState == state && !$0.isGoneForGood })
+        }
+        families.append(MetricFamily("muster_brokers", "Number of brokers, by state.", by: "state", brokers))
         if let imbalance = imbalance(view) {
             families.append(
                 MetricFamily(

@@ -51,6 +51,7 @@ extension Engine {
         guard recurring, now.isMultiple(of: 1_000_000_000) else { return }
         checkConservation()
         watchSilence()
+        watchMinorities()
         for node in hosts.indices { watchList(of: node) }
         watchLabels()
         watchDiagnoses()

@@ -11,7 +11,6 @@ extension Engine {
         guard !brokers.groups.isEmpty, observer.isEnabled else { return }
         let out: [Bool] = brokersOut
         var victims: [Int] = touched
-        for node in hosts.indices where !hosts[node].isUp { failures.nodes[node].hiddenUntil = 0 }
         for node in hosts.indices where out[node] != failures.nodes[node].isOut {
             failures.nodes[node].isOut = out[node]
             if out[node] {
@@ -21,7 +20,7 @@ extension Engine {
                 failures.nodes[node].hasFailed = false
                 if now < failures.nodes[node].unseenUntil {
                     failures.nodes[node].costlyRelapses = failures.nodes[node].earlierRelapses
-                } else if failures.nodes[node].hiddenUntil <= now {
+                } else {
                     failures.nodes[node].returnedAt = now
                 }
             }
@@ -77,11 +76,6 @@ extension Engine {
         failures.nodes[node].hasFailed = true
         failures.nodes[node].unseenUntil = now.addingSaturating(timeToNotice(node))
         failures.nodes[node].earlierRelapses = failures.nodes[node].costlyRelapses
-        // Until its report expires, only a lost leadership tells the voters that a broker without an adapter is down.
-        let isHidden: Bool =
-            adapters.isEmpty && hosts[node].isUp && !hosts[node].isBrokerUp
-            && !brokers.groups.contains { $0.configuration.leader == hosts[node].id }
-        failures.nodes[node].hiddenUntil = isHidden ? now + Engine.reportExpiry : 0
         // The manual promises this memory.
         let memory: UInt64 = scenario.configuration.flapQuiet.multipliedSaturating(by: 8)
         guard let returnedAt = failures.nodes[node].returnedAt, now - returnedAt < memory,

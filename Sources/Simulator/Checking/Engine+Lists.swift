@@ -31,6 +31,9 @@ extension Engine {
                 observer.lists.fates[subject].leftIn ?? lack.incarnation, lack.incarnation)
         case .died:
             observer.lists.fates[subject].diedAt = observer.lists.fates[subject].diedAt ?? now
+            if hosts[subject].isUp, !observer.subjects[subject].isReplaced, isLongOutnumbered(node) {
+                observer.lists.nodes[node].wronged.append(subject)
+            }
             guard observer.isTimer else { break }
             let silence = now - observer.lists.nodes[node].answeredAt
             let isOnlyAccuser = observer.isOnlyAccuser(node, of: subject)
@@ -102,7 +105,7 @@ extension Engine {
             observer.violate(
                 .currentListsComplete,
                 "\(hosts[node].name) calls its list current, but has declared \(hosts[subject].name) dead without a "
-                    + "witness, although that is running", at: now)
+                    + "witness or in a minority, although that is running", at: now)
         }
         observer.lists.nodes[node].wronged = []
     }

@@ -41,6 +41,7 @@ extension Engine {
     /// Whether a node says that the cluster is healthy.
     mutating func isGreen(at node: Int) -> Bool {
         let view = view(of: node)
+        guard view.creating.isEmpty else { return ClusterHealth(view).isGreen }
         let alive = view.members.filter { $0.member.state == .alive }.map(\.member.id) + view.strangers.map(\.member)
         // While no partition changes, both lists have the same storage, and compare at once.
         if promises.tallies[node].map({ $0.alive != alive || $0.partitions != view.partitions }) ?? true {

@@ -9,7 +9,7 @@ extension Engine {
     private static let mostRoutedGroups = 128
 
     /// How long a route may lag, in nanoseconds: the brokers notice a loss, a poll that hangs times out, and the news spreads.
-    private var routeTime: UInt64 { scenario.brokers.notice + Engine.lookTimeout + newsTime }
+    var routeTime: UInt64 { scenario.brokers.notice + Engine.lookTimeout + newsTime }
 
     /// The check of each second.
     mutating func watchRoutes() {
@@ -19,6 +19,7 @@ extension Engine {
         if !hosts.indices.allSatisfy({ isListedCorrectly($0, at: node) }) { promises.subscriber?.unsureAt = now }
         if promises.subscriber?.delay.deadline != nil { deliverRoutes() }
         checkRoutes(haveChanged: false)
+        checkBrokerStates()
     }
 
     /// Gives the subscriber its node's present view, as an agent does.
@@ -39,6 +40,7 @@ extension Engine {
     mutating func noteLeaders() {
         guard var subscriber = promises.subscriber.take() else { return }
         if isMisleading {
+            subscriber.misledAt = now
             for index in subscriber.watches.indices { subscriber.watches[index].excuse(at: now) }
         }
         for index in brokers.news(since: &subscriber.bookmark, at: now) {
@@ -115,7 +117,7 @@ extension Engine {
     // MARK: - The premises
 
     /// Whether a fault keeps news from spreading, or makes brokers contradict each other.
-    private var isMisleading: Bool {
+    var isMisleading: Bool {
         !network.isQuiet || hosts.contains { $0.isHindered(at: now) }
             || brokers.processes.contains { $0.lie != nil || !$0.faults.isEmpty }
     }

@@ -7,9 +7,8 @@ struct FailureWatch {
         var returnedAt: UInt64?
         /// Whether its current outage is a failure, rather than a planned stop.
         var hasFailed: Bool = false
-        /// If its current outage ends before this time, no voter hears of it.
-        var hiddenUntil: UInt64 = 0
-        /// If it ends before this time, no poll is sure to show it, and ``costlyRelapses`` goes back to ``earlierRelapses``.
+        /// If its current outage ends before this time, no poll is sure to show it, and ``costlyRelapses`` goes back to
+        /// ``earlierRelapses``.
         var unseenUntil: UInt64 = 0
         var earlierRelapses: Int = 0
         /// How many of its recent relapses have hit partitions that Muster had made it lead.

@@ -28,6 +28,7 @@ enum Invariant: String, CaseIterable, Sendable {
     case membersKept = "members-kept"
     /// A list that is not stale has every member that the node has known, and that is running and reachable.
     /// It has no running member as dead without a witness, and no member as present that died while the node was away.
+    /// A minority's list is stale before it has a running member as dead, and the majority's is not.
     case currentListsComplete = "current-lists-complete"
     /// A node that lists a member as dead or left gets its labels if all other nodes have them.
     case labelsKept = "labels-kept"
@@ -94,6 +95,8 @@ enum Invariant: String, CaseIterable, Sendable {
     case remediesWork = "remedies-work"
     /// A subscriber gets the brokers' leader in time, keeps it while it leads, and does not get it back once it is deposed.
     case routesFollowLeaders = "routes-follow-leaders"
+    /// A subscriber does not hold a stopped broker for up, nor a serving one for down, for longer than news may take.
+    case brokerStatesTrue = "broker-states-true"
     /// The coordinator's stored diagnosis of each partition equals a fresh one.
     case diagnosesCurrent = "diagnoses-current"
     /// No replica that catches up is replaced unasked, and no repair or drain discards a working copy for another one.

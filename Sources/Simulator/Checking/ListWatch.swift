@@ -23,7 +23,9 @@ struct ListWatch {
         var lacks: [Lack] = []
         /// The members that it has declared dead while nobody answered it, or as their only accuser. Never iterated.
         var lonelyVerdicts: Set<Int> = []
-        /// The running members that it has just declared dead in that way.
+        /// Since when most running members have been out of its reach, also through others.
+        var outnumberedSince: UInt64?
+        /// The running members that it has just declared dead in that way, or has listed as dead meanwhile.
         var wronged: [Int] = []
         /// The members that all other nodes had long listed as dead when it returned.
         var longDead: [Int] = []
@@ -44,6 +46,8 @@ struct ListWatch {
 
     var nodes: [Node]
     var fates: [Fate]
+    /// When the network or a host last lost datagrams, or most nodes were down.
+    var troubledAt: UInt64 = 0
 
     init(count: Int) {
         nodes = [Node](repeating: Node(), count: count)

@@ -1,6 +1,6 @@
 import Cluster
 
-/// A program that follows the routes of one run of an agent.
+/// A program that follows the routes and the brokers of one run of an agent.
 struct SimulatedSubscriber {
     let node: Int
     /// ``SimulatedHost/boots`` of that run.
@@ -14,4 +14,7 @@ struct SimulatedSubscriber {
     var bookmark = SimulatedBrokers.Bookmark()
     /// When an agent last started, or the node's member list was last wrong.
     var unsureAt: UInt64
+    var brokerStates: BrokerStateWatch = BrokerStateWatch()
+    /// When the network, a host or a broker last had a fault that misleads others.
+    var misledAt: UInt64 = 0
 }

@@ -263,7 +263,7 @@ extension Engine {
     }
 
     @discardableResult
-    private mutating func tell(_ input: AdapterInput, _ node: Int) -> AdapterOutput {
+    mutating func tell(_ input: AdapterInput, _ node: Int) -> AdapterOutput {
         let output = nodes[node].take(input, at: hosts[node].clock(at: now), into: &effects)
         if let memory = output.memory, nodes[node].canSave { adapters[node].memory = memory }
         drain(node)

@@ -46,6 +46,7 @@ extension Engine {
         settleBrokers()
         if !hosts[node].isBrokerUp {
             brokers.processes[node].starts += 1
+            hosts[node].brokerChange = (now, false)
             brokers.processes[node].isCampaigning = scenario.brokers.campaigns && now > 0
             placement.noteReturn(of: node, observer.views, at: now)
         }
@@ -68,8 +69,41 @@ extension Engine {
         unsettleBrokers()
         placement.brokerChanged(at: node, isUp: false, at: now)
         hosts[node].brokerNumber &+= 1
+        hosts[node].brokerChange = (now, isWatchingBroker(node))
+        if hosts[node].brokerChange.isSeen {
+            let boots = UInt32(truncatingIfNeeded: hosts[node].boots)
+            queue.push(at: now + Engine.stopNoticeTime, .brokerStop, node: node, payload: boots)
+        }
         // Other stops are part of a line of the timeline, which may stop further brokers.
         if isControlled { watchFailures() }
+    }
+
+    /// How long an agent takes to conclude from a closed connection that its broker has stopped, in nanoseconds.
+    static let stopNoticeTime: UInt64 = 100_000_000
+
+    /// Whether a node's agent has a connection to the last process of its broker.
+    private func isWatchingBroker(_ node: Int) -> Bool {
+        let starts = brokers.processes[node].starts
+        guard hosts[node].isUp, !scenario.hasNoAgents else { return false }
+        return adapters.isEmpty
+            ? hosts[node].session == hosts[node].boots + starts : adapters[node].polledStarts == starts
+    }
+
+    mutating func noticeBrokerStop(_ node: Int, boots: UInt32) {
+        guard hosts[node].isUp, !hosts[node].isBrokerUp, boots == UInt32(truncatingIfNeeded: hosts[node].boots) else {
+            return
+        }
+        guard hosts[node].pausedUntil <= now else {
+            return queue.push(at: hosts[node].pausedUntil, .brokerStop, node: node, payload: boots)
+        }
+        if adapters.isEmpty {
+            var rules = BrokerRules()
+            rules.isStopped = true
+            nodes[node].announce(rules, at: hosts[node].clock(at: now), into: &effects)
+            drain(node)
+        } else {
+            tell(.stopped, node)
+        }
     }
 
     /// Lets the brokers whose groups have changed report at once.
@@ -88,7 +122,7 @@ extension Engine {
     /// A broker copies, reads the state of its groups and reports it. Then it schedules the next time. A foreign broker
     /// reports nothing: its adapter looks at it.
     ///
-    /// A broker that is down reports nothing. Its agent repeats the last report and, after ``reportExpiry``, reports
+    /// A broker that is down reports nothing. Its agent keeps the last report and, after ``reportExpiry``, reports
     /// the broker missing.
     mutating func tickBroker(_ node: Int, number: UInt32) {
         guard number == hosts[node].brokerNumber, hasBroker(node) else { return }

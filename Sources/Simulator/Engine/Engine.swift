@@ -232,6 +232,7 @@ struct Engine: ~Copyable {
             case .adapter where scenario.hasNoAgents: tickCommand(number: event.payload)
             case .adapter: tickAdapter(node, number: event.payload)
             case .tick: endTick(node)
+            case .brokerStop: noticeBrokerStop(node, boots: event.payload)
             case .action:
                 logAction(actions[Int(event.payload)])
                 perform(actions[Int(event.payload)])

@@ -22,6 +22,8 @@ struct Event: Hashable {
         case adapter = 6
         /// The work that a node's coordinator does on another thread ends.
         case tick = 7
+        /// An agent sees that the connection to its broker has closed. The payload counts the starts of the agent.
+        case brokerStop = 8
     }
 
     /// Nanoseconds of virtual time.

@@ -111,6 +111,8 @@ struct SimulatedHost {
     var brokerNumber: UInt32 = 0
     /// The last session of its broker that the agent has seen.
     var session: UInt64 = 0
+    /// When its broker last started or stopped, and whether the agent had a connection to it at that stop.
+    var brokerChange: (at: UInt64, isSeen: Bool) = (0, false)
 
     init(index: Int, name: String, seed: UInt64) {
         self.name = name

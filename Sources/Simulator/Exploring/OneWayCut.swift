@@ -1,5 +1,6 @@
-/// A random scenario without brokers or voters, in which one member's packets are dropped in one direction: those to or
-/// from some or all of the others. Meanwhile another member may crash or stop.
+/// A random scenario without brokers or voters, in which the packets of one member, or of a small group, are dropped in one
+/// direction: those to or from some or all of the others.
+/// Meanwhile another member may crash or stop.
 struct OneWayCut {
     /// One seed in so many is such a scenario.
     private static let rarity: UInt64 = 6
@@ -24,11 +25,15 @@ struct OneWayCut {
     }
 
     private mutating func timeline(among count: Int) -> [(at: Int, text: String)] {
+        let size: Int = stream.below(2) == 0 ? 1 : stream.pick(1...(count - 1) / 2)
         // The first member is the seed of the others.
-        let (node, others): (String, ClosedRange<Int>) = stream.pick([("n1", 2...count), ("n\(count)", 1...count - 1)])
+        let (group, others): (ClosedRange<Int>, ClosedRange<Int>) = stream.pick([
+            (1...size, size + 1...count), (count - size + 1...count, 1...count - size),
+        ])
+        let node: String = "n\(group.lowerBound)"
         var lines: [(at: Int, text: String)] = []
         for _ in 0..<stream.pick([1, 1, 2]) {
-            let way: String = way(between: node, and: others)
+            let way: String = way(between: group, and: others)
             lines.append((stream.pick(10_000...60_000), "for: \(stream.pick(2_000...95_000))ms, cut: \"\(way)\""))
         }
         if stream.below(2) == 0 {
@@ -41,10 +46,11 @@ struct OneWayCut {
         return lines.enumerated().sorted { ($0.1.at, $0.0) < ($1.1.at, $1.0) }.map(\.1)
     }
 
-    private mutating func way(between node: String, and others: ClosedRange<Int>) -> String {
+    private mutating func way(between group: ClosedRange<Int>, and others: ClosedRange<Int>) -> String {
         let (first, last): (Int, Int) = (others.lowerBound, others.upperBound)
         let some: Int = stream.pick(first...last - 1)
-        let end: String = stream.pick(["*", "*", "n[\(first + 1)-\(last)]", "n[\(first)-\(some)]"])
-        return stream.below(2) == 0 ? "\(node) -> \(end)" : "\(end) -> \(node)"
+        let ends: [ClosedRange<Int>] = [group, stream.pick([others, others, first + 1...last, first...some])]
+        return (stream.below(2) == 0 ? ends : ends.reversed()).map { "n[\($0.lowerBound)-\($0.upperBound)]" }
+            .joined(separator: " -> ")
     }
 }

@@ -130,7 +130,7 @@ extension ClusterView {
             nodes += repeatElement(ClusterTrack.Node(), count: max(0, place + 1 - nodes.count))
             nodes[place].state =
                 switch view.member.state {
-                case .alive: view.isBrokerAbsent ? .brokerDown : .up
+                case .alive: view.brokerState == .down || view.isBrokerAbsent ? .brokerDown : .up
                 case .suspect: .suspect
                 case .dead: .down
                 case .left: .left

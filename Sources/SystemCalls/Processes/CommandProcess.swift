@@ -16,6 +16,8 @@ package struct CommandProcess: ~Copyable, Sendable {
     package let standard: Pipes
     /// The program's descriptors 3 and 4; nil unless they were asked for.
     package let extra: Pipes?
+    /// This process's end of the pipe from descriptor 5, which comes with those. Reading does not wait.
+    package let notices: Int32?
     /// This process's end of the pipe from standard error. Reading does not wait.
     package let errors: Int32
 
@@ -47,7 +49,7 @@ package struct CommandProcess: ~Copyable, Sendable {
         let (errors, errorsEnd) = try CommandProcess.pipe(waiting: .writing)
         own.append(errors)
         defer { close(errorsEnd) }
-        var extra: Pipes?
+        var (extra, notices): (Pipes?, Int32?) = (nil, nil)
         var extraEnds: [Int32] = []
         defer { for end in extraEnds { close(end) } }
         if hasExtraPipes {
@@ -58,6 +60,10 @@ package struct CommandProcess: ~Copyable, Sendable {
             own.append(outward.reading)
             extraEnds.append(outward.writing)
             extra = Pipes(input: inward.writing, output: outward.reading)
+            let third = try CommandProcess.pipe(waiting: .writing)
+            own.append(third.reading)
+            extraEnds.append(third.writing)
+            notices = third.reading
         }
         let inherited = [standardInput, outputEnd, errorsEnd] + extraEnds
 
@@ -78,11 +84,14 @@ package struct CommandProcess: ~Copyable, Sendable {
         self.leader = leader
         standard = Pipes(input: whole == nil ? own[0] : nil, output: output)
         self.extra = extra
+        self.notices = notices
         self.errors = errors
     }
 
     deinit {
-        for case let end? in [standard.input, standard.output, extra?.input, extra?.output, errors] { close(end) }
+        for case let end? in [standard.input, standard.output, extra?.input, extra?.output, notices, errors] {
+            close(end)
+        }
     }
 
     /// Whether the process has ended. It is not reaped, so its number is not reused.

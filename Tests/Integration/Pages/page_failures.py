@@ -62,5 +62,5 @@ def with_failing_brokers(browser: Browser, program: Path, folder: Path, children
     expect_node(browser, "n6", "watch agent down", "up", "down")
     browser.picture("agent-down", 1440, 1300)
     (folder / "n6.down").touch()
-    expect_node(browser, "n6", "bad down", "not seen", "down")
+    expect_node(browser, "n6", "bad down", "down", "down")
     browser.picture("both-down", 1440, 1300)

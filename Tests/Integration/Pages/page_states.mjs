@@ -12,20 +12,20 @@ const silent = { rule: "broker-silent", text: "the broker on n5 is not respondin
 const hold = (rule, subject = "n5") => ({ rule, subject, text: `${rule} on ${subject}` });
 
 test("a broker's state and its agent's are separate", () => {
-  for (const [state, status, expected] of [
-    ["alive", {}, "good up; up; up"],
-    ["alive", { faults: [silent] }, "bad broker down; down; up"],
-    ["alive", { faults: [{ ...silent, nodes: ["n50"] }] }, "good up; up; up"],
-    ["alive", { faults: [{ ...silent, rule: "broker-unreached" }] }, "bad cut off; cut off; up"],
-    ["alive", { name: "n5", broker: { state: "expired" } }, "bad broker down; down; up"],
-    ["alive", { holds: [hold("flapping")] }, "watch up; up; up"],
-    ["suspect", {}, "watch suspected; up; suspected"],
-    ["dead", { holds: [hold("agent-missing")] }, "watch agent down; up; down"],
-    ["left", { holds: [hold("agent-missing")] }, "watch agent down; up; left"],
-    ["dead", { holds: [hold("recover-delay")] }, "bad down; not seen; down"],
-    ["dead", { ready: false }, "watch agent down; unknown; down"],
+  for (const [state, brokerState, status, expected] of [
+    ["alive", "up", {}, "good up; up; up"],
+    ["alive", "down", { faults: [silent] }, "bad broker down; down; up"],
+    ["alive", "up", { faults: [{ ...silent, nodes: ["n50"] }] }, "good up; up; up"],
+    ["alive", "unknown", { faults: [{ ...silent, rule: "broker-unreached" }] }, "watch up; unknown; up"],
+    ["alive", "up", { holds: [hold("flapping")] }, "watch up; up; up"],
+    ["alive", "none", {}, "good up; ; up"],
+    ["suspect", "up", {}, "watch suspected; up; suspected"],
+    ["dead", "up", {}, "watch agent down; up; down"],
+    ["left", "up", {}, "watch agent down; up; left"],
+    ["dead", "down", {}, "bad down; down; down"],
+    ["dead", "unknown", {}, "bad down; unknown; down"],
   ]) {
-    const found = standingOf({ name: "n5", broker: "5", replicas: 3, state }, statusWith(status));
+    const found = standingOf({ name: "n5", broker: "5", replicas: 3, state, brokerState }, statusWith(status));
     assert.equal(`${found.tone} ${found.state}; ${found.broker}; ${found.agent}`, expected);
   }
 });

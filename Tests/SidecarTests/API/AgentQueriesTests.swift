@@ -195,7 +195,7 @@ import Testing
             id: "00000000000000000000000000000001", name: "n1", address: "127.0.0.1:1", state: .alive,
             incarnation: "9.0", domain: ["eu", "r1"], weight: 1.5, tags: ["disk": "ssd"], replicas: 1, leaders: 1,
             stateSeconds: 90)
-        first.bytes = 10
+        (first.bytes, first.brokerState) = (10, .unknown)
         #expect(queries.members().first == first)
         #expect(try queries.member("n2").state == .dead)
         let problem = #expect(throws: Problem.self) { try queries.member("n3") }

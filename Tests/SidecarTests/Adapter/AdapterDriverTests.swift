@@ -30,6 +30,7 @@ import Testing
         let failures = Atomic(0)
         let overduePolls = Atomic(0)
         let absences = Atomic(0)
+        let stops = Atomic(0)
 
         init(steps: [ReplicaStep] = []) { self.steps = steps }
 
@@ -66,6 +67,7 @@ import Testing
             case .look: failures.add(1, ordering: .relaxed)
             case .focus: output.focus = ledger?.focus(on: steps.map(\.partition))
             case .overdue: overduePolls.add(1, ordering: .relaxed)
+            case .stopped: stops.add(1, ordering: .relaxed)
             case .throttle, .disksRefused: break
             case .ready: output.turns = ledger?.turns(for: steps, in: cluster, at: .now()) ?? []
             case .answers(let steps, let answers):
@@ -108,6 +110,21 @@ import Testing
             tasks.cancelAll()
             return record
         }
+    }
+
+    @Test func theAdapterReportsAStopBetweenTwoPolls() async throws {
+        let (directory, node) = (try DirectoryBrokerTests.Directory(), Node())
+        let script = #"read -r x; echo '{"node":"r1","groups":[]}'; sleep 0.2; echo down >&5; read -r x"#
+        let driver = driver(["/bin/sh", "-c", script], in: directory, interval: .seconds(3_600))
+        let record = try await running(driver, node) { _ in node.stops.load(ordering: .relaxed) == 1 }
+        #expect(record.counters["reports"] == 1)
+    }
+
+    @Test func anAdapterThatCrashesReportsNoStop() async throws {
+        let (directory, node) = (try DirectoryBrokerTests.Directory(), Node())
+        let driver = driver(["/bin/sh", "-c", "read -r x; kill -9 $$"], in: directory)
+        _ = try await running(driver, node) { _ in node.failures.load(ordering: .relaxed) >= 3 }
+        #expect(node.stops.load(ordering: .relaxed) == 0)
     }
 
     @Test func aNewStepCausesAPollAndItsEndDoesNot() async throws {

@@ -64,17 +64,28 @@ import Testing
         node.all.compactMap { if case .rules(let rules) = $0 { rules.overdueSeconds } else { nil } }
     }
 
-    @Test(arguments: [(true, 2), (false, 12)] as [(Bool, UInt64)])
-    func aBrokerThatNoLeaderVouchesForIsInDoubtBeforeItExpires(closes: Bool, seconds: UInt64) throws {
+    @Test func aBrokerThatNoLeaderVouchesForIsInDoubtBeforeItExpires() throws {
         let exchange = exchange()
-        let stream = try exchange.open(since: nil, incarnation: nil, session: nil)
+        _ = try exchange.open(since: nil, incarnation: nil, session: nil)
         _ = try exchange.report(F.report([F.replica(1)], sequence: 1))
-        if closes { exchange.close(stream) }
-        for _ in 0..<seconds + 2 {
+        for _ in 0..<14 {
             clock.advance(by: .seconds(1))
             exchange.advance()
         }
-        #expect(overdueAges == [seconds] && !node.all.contains(.absence))
+        #expect(overdueAges == [12] && !node.all.contains(.absence))
+    }
+
+    @Test(arguments: [true, false]) func aBrokerThatClosesItsStreamIsDownUnlessItReconnects(reconnects: Bool) throws {
+        let exchange = exchange()
+        let stream = try exchange.open(since: nil, incarnation: nil, session: nil)
+        _ = try exchange.report(F.report([F.replica(1)], sequence: 1))
+        exchange.close(stream)
+        if reconnects { _ = try exchange.open(since: nil, incarnation: F.envelope.incarnation, session: 1) }
+        clock.advance(by: .milliseconds(100))
+        exchange.advance()
+        var rules = BrokerRules()
+        rules.isStopped = true
+        #expect(Array(node.all.dropFirst()) == (reconnects ? [] : [.rules(rules)]))
     }
 
     @Test func aFailedCommandPutsItsLastReportInDoubt() throws {

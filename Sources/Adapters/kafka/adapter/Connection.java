@@ -2,6 +2,7 @@ package muster.kafka;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.UnknownHostException;
@@ -95,6 +96,16 @@ final class Connection {
         return number(address.substring(colon + 1));
     }
 
+    private static String host(String address) { return address.substring(0, address.lastIndexOf(':')).replaceAll("^\\[|]$", ""); }
+
+    /** Where the broker beside the agent may listen: at the address that it advertises, or at the first one if that is no other broker's. */
+    List<InetSocketAddress> listeners(Node own, List<Node> brokers) {
+        String first = bootstrap.split(",")[0];
+        InetSocketAddress advertised = InetSocketAddress.createUnresolved(own.host(), own.port());
+        boolean mayBeOther = own.port() != port(first) && brokers.stream().anyMatch(node -> node.port() == port(first));
+        return mayBeOther ? List.of(advertised) : List.of(advertised, InetSocketAddress.createUnresolved(host(first), port(first)));
+    }
+
     Path settings() { return settings; }
 
     /** A command is asking, and no agent. It has other options, and no poll that must end in time. */
@@ -165,8 +176,7 @@ final class Connection {
             return brokers.stream().filter(node -> node.id() == broker).findFirst()
                 .orElseThrow(() -> new IllegalStateException("broker " + broker + " is not among the live brokers: " + list(brokers)));
         }
-        String address = bootstrap.split(",")[0];
-        String host = address.substring(0, address.lastIndexOf(':')).replaceAll("^\\[|]$", "");
+        String address = bootstrap.split(",")[0], host = host(address);
         Set<InetAddress> wanted = addresses(host);
         List<Node> found = brokers.stream()
             .filter(node -> node.port() == port(address))

@@ -51,6 +51,7 @@ final class Looks {
     private final HiddenTopics hidden = new HiddenTopics();
     private final Writes writes = new Writes();
     private final Run run = new Run();
+    private final BrokerWatch watch = new BrokerWatch();
     private final Rules rules;
     private final Throttles throttles;
     private final CordonRenewal renewal;
@@ -155,6 +156,7 @@ final class Looks {
         answer.put("tool", Installation.topicsTool(node, connection.settings()));
         answer.put("recovery", Recovery.procedures(node, connection.settings(), rules.controllers()));
         diskReport.add(answer, own, disks.volumes(), request.contract);
+        watch.keep(connection.listeners(node, brokers));
         return answer;
     }
 

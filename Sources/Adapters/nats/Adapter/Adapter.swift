@@ -29,6 +29,9 @@ package struct Adapter {
         try self.init(users: working ?? each.last ?? [], from: source, host: host)
     }
 
+    /// The way to the server that the polls use; nil before the first one.
+    var pollTransport: (any Transport)? { lookout.connection?.transport }
+
     /// The answer to a request. Each is a JSON object on one line.
     package mutating func answer(_ line: [UInt8]) -> [UInt8] {
         do throws(Failure) {

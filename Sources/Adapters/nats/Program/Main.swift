@@ -5,7 +5,12 @@ import NATSAdapter
 /// logs in with the address in `NATS_URL`.
 @main
 enum Main {
+    /// The descriptor on which the agent learns that the server has stopped.
+    private static let downPipe: Int32 = 5
+
     static func main() {
+        // If a wrapper has closed it, a socket could get its number.
+        let hasDownPipe = getenv("MUSTER_DOWN_PIPE") != nil && fcntl(downPipe, F_GETFD) >= 0
         // A server that has closed its connection must not kill the process.
         signal(SIGPIPE, SIG_IGN)
         let address = getenv("NATS_URL").map { Array(String(cString: $0).utf8) }
@@ -21,8 +26,12 @@ enum Main {
                 } else {
                     try Adapter(addresses: address ?? [], host: SystemHost())
                 }
+            var watch = hasDownPipe ? ServerWatch() : nil
             while let line = readLine() {
                 guard put(adapter.answer(Array(line.utf8)), to: STDOUT_FILENO) else { return }
+                if watch?.awaitStop(behind: adapter, orInput: STDIN_FILENO) == true {
+                    _ = put(Array("down".utf8), to: downPipe)
+                }
             }
         } catch {
             end(error.description, status: 1)

@@ -2,31 +2,20 @@
 
 const memberTones = { alive: "good", suspect: "watch", dead: "bad", left: "plain" };
 const agentWords = { alive: "up", suspect: "suspected", dead: "down", left: "left" };
-const brokerTones = { up: "good", down: "bad", "cut off": "bad", "not seen": "bad", unknown: "watch" };
+const brokerTones = { up: "good", down: "bad", unknown: "watch" };
 
-/** The state of a member's broker; empty if it has none. Without its agent, only the other brokers can tell that it runs. */
-function brokerStateOf(member, status) {
-  const isNamed = (rule) => status.faults.some((fault) => fault.rule === rule && fault.nodes?.includes(member.name));
-  const isHeld = (rule) => status.coordination.holds.some((hold) => hold.rule === rule && hold.subject === member.name);
-  if (member.state === "dead" || member.state === "left") {
-    if (isHeld("agent-missing")) return "up";
-    if (!status.ready || isHeld("maintenance")) return "unknown";
-    return member.state === "dead" || member.replicas ? "not seen" : "";
-  }
-  const own = member.name === status.name ? status.broker?.state : undefined;
-  if (isNamed("broker-silent") || own === "expired") return "down";
-  if (isNamed("broker-unreached")) return "cut off";
-  if (isNamed("report-awaited") || own === "waiting") return "unknown";
-  return member.broker !== undefined || member.replicas ? "up" : "";
-}
+/** Empty if the member has no broker, or has left without replicas. */
+const brokerStateOf = ({ brokerState, state, replicas }) =>
+  (brokerState === "none" || (state === "left" && !replicas && brokerState !== "up") ? "" : brokerState);
 
 /** The states of a member's broker and agent, and both together in the words of the replay. */
 function standingOf(member, status) {
-  const [broker, agent] = [brokerStateOf(member, status), agentWords[member.state]];
+  const [broker, agent] = [brokerStateOf(member), agentWords[member.state]];
   const isFlapping = status.coordination.holds.some((hold) => hold.rule === "flapping" && hold.subject === member.name);
   const isTroubled = isFlapping || broker === "unknown" || status.faults.some((fault) => fault.nodes?.includes(member.name));
-  const [state, tone] = broker === "down" ? ["broker down", "bad"] : broker === "cut off" ? [broker, "bad"]
-    : ["down", "left"].includes(agent) && ["up", "unknown"].includes(broker) ? ["agent down", "watch"]
+  const isAgentGone = ["down", "left"].includes(agent);
+  const [state, tone] = broker === "down" && !isAgentGone ? ["broker down", "bad"]
+    : isAgentGone && broker === "up" ? ["agent down", "watch"]
     : [agent, agent === "up" && isTroubled ? "watch" : memberTones[member.state]];
   return { broker, agent, state, tone, isFlapping };
 }

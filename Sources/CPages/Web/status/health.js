@@ -52,7 +52,6 @@ function showTitle(status) {
   const [tone, word] = !status.ready ? ["watch", "Stale"] : !status.healthy ? ["bad", "Not healthy"]
     : hasWarnings ? ["watch", "Healthy, with warnings"] : ["good", "Healthy"];
   at("cluster").textContent = status.cluster;
-  at("source").textContent = `as seen by ${status.name}`;
   showState(tone, word, status.ready ? undefined
     : `This page may be out of date, because the agent on ${status.name} is not ready: ${status.unreadyReason ?? "it has found no other member"}.`);
 }

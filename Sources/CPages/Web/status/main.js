@@ -4,8 +4,8 @@ const selectionKinds = ["node", "rack", "topic", "partitions"];
 const selectionLimit = 15;
 /** In milliseconds: the pause between two updates with and without moves, and for how long costly answers are kept. */
 const pauses = { moving: 4000, idle: 5000, costly: 40000 };
-/** An update is followed by a pause of so many times its duration, so that a large cluster is asked less often. */
-const thrift = 30;
+/** A request is followed by a pause of so many times its duration, so that a large cluster is asked less often. */
+const thrift = { status: 3, details: 30 };
 
 /** What the address says: `#node=n3&search=ssd`. */
 function chosen() {
@@ -68,10 +68,14 @@ function draw(show, ...values) {
   shownParts.set(show.name, text);
 }
 
-async function update() {
+/** What the page must never show late. */
+const verdictOf = ({ ready, healthy, members, faults }) =>
+  JSON.stringify([ready, healthy, members, faults.map(({ rule, nodes }) => [rule, nodes])]);
+
+/** Reads and draws all that goes with a status. It is read first, so that nothing on the page is older than the banner. */
+async function update(status) {
   const choice = chosen();
-  // The status comes first, so that nothing on the page is older than the banner.
-  const status = await read("status", "/v1/status");
+  showTitle(status);
   const [members, records] = await Promise.all(["members", "history"].map((name) => read(name, `/v1/${name}`)));
   const hasBroker = status.partitions.total > 0 || status.broker !== undefined || members.some((member) => member.broker !== undefined);
   const isMoving = status.moves !== undefined && status.moves.running + status.moves.waiting > 0;
@@ -91,7 +95,6 @@ async function update() {
   const listed = members.map((member) => ({
     ...member, disks: status.disks?.[member.name], standing: standingOf(member, status), ...(member.state === "alive" && { stateSeconds: 0 }),
   }));
-  showTitle(status);
   draw(showFaults, noticesOf(status));
   draw(showFigures, { members: status.members, partitions: status.partitions, coordination, noun, moves }, hasBroker,
     diskMoves(listed, "running", "waiting"), listed.map(({ standing }) => standing.broker).filter(Boolean));
@@ -106,24 +109,37 @@ async function update() {
     draw(showTopics, summary, { noun }, choice.search);
     draw(showSelection, choice, partitions, summary, { ready }, listed);
   }
-  return isMoving;
+  polling.pause = isMoving ? pauses.moving : pauses.idle;
 }
 
 /** `isWanted`: a reader waits for the next update. `isDue`: the agent has reported a change. */
-const polling = { timer: 0, isAsking: false, isWanted: false, isDue: false, quietUntil: 0, answeredAt: "", reveals: false };
+const polling = {
+  timer: 0, pause: pauses.moving, isAsking: false, isWanted: false, isDue: false, quietUntil: 0, detailsAt: 0, verdict: "", answeredAt: "",
+  reveals: false,
+};
 
+/** @type {(began: number, factor: number) => number} when to repeat a request at the earliest */
+const restAfter = (began, factor) => performance.now() + Math.min(pauses.costly, Math.max(300, factor * (performance.now() - began)));
+
+/** Asks for the status, and for all details if they are due, or if the verdict has changed. */
 async function refresh() {
   clearTimeout(polling.timer);
+  if (polling.isWanted) polling.detailsAt = 0;
   Object.assign(polling, { isAsking: true, isWanted: false, isDue: false });
   const began = performance.now();
-  let pause = pauses.moving;
   try {
-    pause = (await update()) ? pauses.moving : pauses.idle;
-    polling.answeredAt = new Date().toLocaleTimeString();
-    polling.quietUntil = performance.now() + Math.min(pauses.costly, Math.max(300, thrift * (performance.now() - began)));
+    const status = await read("status", "/v1/status");
+    polling.quietUntil = restAfter(began, thrift.status);
+    if (began >= polling.detailsAt || verdictOf(status) !== polling.verdict) {
+      await update(status);
+      Object.assign(polling, { detailsAt: restAfter(began, thrift.details), verdict: verdictOf(status) });
+      polling.answeredAt = new Date().toLocaleTimeString();
+      at("source").textContent = `as seen by ${status.name} at ${polling.answeredAt}`;
+    }
     if (polling.reveals && !polling.isWanted) at("selection").scrollIntoView({ block: "nearest" });
     polling.reveals &&= polling.isWanted;
   } catch (error) {
+    polling.verdict = "";
     const isLocked = error.status === 401;
     at("access").hidden = !isLocked;
     at("rejection").hidden = !isLocked || !sessionStorage.getItem("token");
@@ -135,7 +151,7 @@ async function refresh() {
   }
   polling.isAsking = false;
   if (polling.isWanted) refresh();
-  else schedule(polling.isDue ? 0 : pause);
+  else schedule(polling.isDue ? 0 : polling.pause);
 }
 
 /** A page that nobody sees only keeps its title current. */
@@ -146,11 +162,11 @@ function schedule(pause) {
 
 /** Updates the page at once, for a reader. */
 function redraw() {
-  if (polling.isAsking) polling.isWanted = true;
-  else refresh();
+  polling.isWanted = true;
+  if (!polling.isAsking) refresh();
 }
 
-/** Updates the page soon after a member has come or gone. */
+/** Updates the page soon after a member or its broker has come or gone. */
 async function watch() {
   try {
     const answer = await ask("/v1/events", { headers: { Accept: "text/event-stream" } });

@@ -10,6 +10,8 @@ package enum AdapterInput: Codable, Sendable {
     case changes(LookChanges, beganAt: Instant, clock: UInt64)
     /// A poll has taken longer than ``Poll/patience``, and goes on.
     case overdue(beganAt: Instant)
+    /// The adapter has seen the broker stop.
+    case stopped
     /// A look is about to begin that has only to follow the moves.
     case focus
     /// A look is about to begin, and takes the throttle along.

@@ -78,6 +78,8 @@ struct PolledBroker: Codable {
     private(set) var lookedAt: Instant?
     /// When the running or the last poll began, if it was overdue.
     var overduePollAt: Instant?
+    /// When the adapter last saw the broker stop. A poll that began earlier shows a broker that is gone.
+    var stoppedAt: Instant?
     /// When the broker was last asked to lift the cordon of all its disks.
     var uncordonedAt: Instant?
     /// Whether the last look succeeded, and has not expired.

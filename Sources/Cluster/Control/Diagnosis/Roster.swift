@@ -57,6 +57,7 @@ struct Roster {
             let troubles = attributes?.troubles
             (standing.isDeaf, standing.isAlarmed) = (troubles?.isDeaf ?? false, troubles?.isAlarmed ?? false)
             standing.isSlow = isPresent && troubles?.isSlow == true
+            standing.isStopped = isPresent && troubles?.isStopped == true
             return standing
         }
         /// Whether its broker takes no new replicas, and still leads. That means the same as an operator's cordon.

@@ -78,7 +78,8 @@ package struct ClusterHealth {
 
     private mutating func noteMembers(of view: ClusterView) {
         let presentNames = Set(view.members.lazy.filter { $0.member.state.isPresent }.map(\.member.name))
-        missing = view.members.map(\.member).filter { member in
+        let needed = view.members.filter { !$0.isWrittenOff || view.voters.contains($0.member.name) }
+        missing = needed.map(\.member).filter { member in
             switch member.state {
             case .alive: false
             case .suspect: true

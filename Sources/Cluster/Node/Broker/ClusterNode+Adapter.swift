@@ -27,7 +27,14 @@ extension ClusterNode {
             }
         case .look(_, let beganAt, _):
             noteFailedPoll(beganAt: beganAt, at: now)
+            reviewBrokerStop(at: now)
             noteLook(at: now, &output)
+        case .stopped:
+            noteBrokerStop(at: now, into: &effects)
+            polledBroker?.isAnswering = false
+            noteLook(at: now, &output)
+        case .changes(_, let beganAt, _) where beganAt < polledBroker?.stoppedAt ?? beganAt:
+            break
         case .changes(let changes, let beganAt, let clock):
             take(changes, beganAt: beganAt, clock: clock, at: now, &output, into: &effects)
             endDiskOrders(at: now, into: &effects)

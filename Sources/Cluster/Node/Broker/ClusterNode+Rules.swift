@@ -9,8 +9,10 @@ extension ClusterNode {
         defer { if isRecorded { record(effects) } }
         beginInput(at: now, effects)
         let facts = takeFacts(from: rules, at: now)
-        let complaints = readable(rules.complaints)
-        describeItself(at: now) { ($0.facts, $0.troubles.complaints) = (facts, complaints) }
+        var rules = rules
+        // Members of 0.8.0 cannot read of a stop, and must not trust the broker's report either.
+        if rules.isStopped, commonVersion < ProtocolVersion.acceptance { rules.overdueSeconds = 1 }
+        complain(of: rules.complaints, at: now, into: &effects) { $0.facts = facts }
         endInput(at: now, into: &effects)
     }
 

@@ -28,8 +28,7 @@ extension ClusterNode {
         let unplaced = view.members.filter { $0.attributes == nil }.map { PlacementRule.Selector.node($0.member.name) }
         let aliases = RackAliases(of: view.members.lazy.map(\.attributes))
         view.constraints = configuration.topics.flatMap { $0.rules(unplaced: unplaced, aliases: aliases) }
-        let agreed = Set(orders.directives.topics.map(\.name))
-        view.topics = configuration.topics.map { TopicView(declaration: $0, isAgreed: agreed.contains($0.name)) }
+        view.topics = topicViews(at: now)
         view.quotas = polledBroker?.quotas
         view.isResumable = isResumable
         view.agentlessBrokers = observer.voterObservations.agentless.named
@@ -37,6 +36,7 @@ extension ClusterNode {
         view.connectedBrokers = connectedBrokers(in: view)
         view.plan = planView(roster: roster)
         dropOutdatedRefusals(in: &view)
+        view.creating = view.partitionsBeingCreated
         let (members, parts) = (view.members, view.places.parts)
         view.plan?.estimate(among: members, parts, voting: replication.state.partitions.voting, configuration)
         (view.act, view.proposal, view.approval) = (act, proposal, approvalView(at: now))
@@ -129,7 +129,12 @@ extension ClusterNode {
                 observer.memory.strangers, membership, observer.voterObservations, parts, at: now)
         // Never iterated.
         let awaited = Set(replication.absentMembers.awaited(in: replication.state))
+        let findings = Dictionary(brokerFindings) { first, _ in first }
         for index in members.indices {
+            if let finding = findings[members[index].member.id] { members[index].brokerFinding = finding }
+            members[index].isWrittenOff =
+                members[index].brokerState == .noBroker && members[index].member.state == .dead
+                && members[index].stateAge >= configuration.recoverAfter
             members[index].areAttributesAwaited = awaited.contains(members[index].member.id)
             let (scheduling, remaining) = scheduling(of: members[index].member.name, at: now)
             members[index].isBrokerCordoned = hasBrokerCordon(members[index].member.id)

@@ -54,6 +54,7 @@ extension NodeInput {
         case .adapter(.attach): "the adapter's saved state"
         case .adapter(.look): "a failed poll"
         case .adapter(.overdue): "an overdue poll"
+        case .adapter(.stopped): "the end of the broker"
         case .adapter(.throttle): "the request for the throttle"
         case .adapter(.ready): "the request for changes"
         case .adapter(.answers): "the adapter's responses"

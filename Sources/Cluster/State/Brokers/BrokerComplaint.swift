@@ -21,12 +21,16 @@ package struct BrokerComplaint: Hashable, Codable, Sendable {
         case overduePoll = "poll-overdue"
         /// Other brokers have not responded to a poll in time, and their own agents cannot tell how they are.
         case lateBroker = "broker-slow"
+        /// The broker's connection to its agent or adapter has closed. Only they can know that.
+        case stopped = "broker-down"
 
         /// Whether it is about a group that still works, instead of the broker.
         var isAboutGroup: Bool {
             switch self {
             case .watchedGroupShort, .watchedGroupBehind: true
-            case .alarm, .failedDisk, .fullDisk, .unseen, .watchedGroup, .otherCluster, .overduePoll, .lateBroker: false
+            case .alarm, .failedDisk, .fullDisk, .unseen, .watchedGroup, .otherCluster, .overduePoll, .lateBroker,
+                .stopped:
+                false
             }
         }
 
@@ -34,7 +38,7 @@ package struct BrokerComplaint: Hashable, Codable, Sendable {
         var needsOperator: Bool {
             switch self {
             case .alarm, .failedDisk, .fullDisk, .unseen, .watchedGroupShort, .otherCluster: true
-            case .watchedGroup, .watchedGroupBehind, .overduePoll, .lateBroker: false
+            case .watchedGroup, .watchedGroupBehind, .overduePoll, .lateBroker, .stopped: false
             }
         }
     }
@@ -43,6 +47,8 @@ package struct BrokerComplaint: Hashable, Codable, Sendable {
     private static let longestText = 100
     /// Begins the text of a complaint about stray voters. It has no kind of its own on the wire.
     private static let strayVoterPrefix = "the voter list of "
+
+    static let stopped: BrokerComplaint = BrokerComplaint(.stopped, text: "")
 
     package let kind: Kind
     /// What it is about, for people: `disk, memory`.
@@ -61,7 +67,7 @@ package struct BrokerComplaint: Hashable, Codable, Sendable {
 
     /// The same for members with an earlier protocol, which would take what they do not know for a tag.
     func readable(inVersion version: Int) -> BrokerComplaint? {
-        kind == .fullDisk && version < ProtocolVersion.acceptance ? nil : self
+        (kind == .fullDisk || kind == .stopped) && version < ProtocolVersion.acceptance ? nil : self
     }
 
     /// Whether it is about groups that still count a former member as a voter.
@@ -73,7 +79,8 @@ package struct BrokerComplaint: Hashable, Codable, Sendable {
         case .alarm: remedy == nil
         case .failedDisk: true
         case .watchedGroupShort: !isAboutStrayVoters
-        case .fullDisk, .unseen, .watchedGroup, .watchedGroupBehind, .otherCluster, .overduePoll, .lateBroker: false
+        case .fullDisk, .unseen, .watchedGroup, .watchedGroupBehind, .otherCluster, .overduePoll, .lateBroker, .stopped:
+            false
         }
     }
 
@@ -117,6 +124,7 @@ package struct BrokerComplaint: Hashable, Codable, Sendable {
             "the broker on \(node) is slow: it has not responded to a poll within \(text), so its state is unknown"
         case .lateBroker:
             "the broker \(text) is slow to respond to \(node), and has no agent that reports, so its state is unknown"
+        case .stopped: "the broker on \(node) is down: check its log, and start it"
         case .otherCluster:
             "the broker on \(node) belongs to another cluster (\(text)): join it to this one, or stop its agent"
         }
@@ -159,7 +167,7 @@ extension BrokerRules {
             BrokerComplaint(.alarm, about: alarms, remedy: alarmRemedy),
             BrokerComplaint(.failedDisk, about: failedDisks), BrokerComplaint(.fullDisk, about: fullDisks),
             BrokerComplaint(.unseen, about: unseen),
-            overdueSeconds.map { BrokerComplaint(.overduePoll, text: "\($0) s") },
+            overdueSeconds.map { BrokerComplaint(.overduePoll, text: "\($0) s") }, isStopped ? .stopped : nil,
         ].compactMap(\.self)
     }
 

@@ -95,6 +95,8 @@ package struct BrokerRules: Hashable, Codable, Sendable {
     package var limits: [BrokerLimit]?
     /// Set by the agent of a custom broker whose next report is late: the age of the last one, in seconds.
     package var overdueSeconds: UInt64?
+    /// Whether the broker has closed its stream, and has not come back. The agent says this, too.
+    package var isStopped: Bool = false
 
     package init() {}
 }

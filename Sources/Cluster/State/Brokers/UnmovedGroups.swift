@@ -18,7 +18,10 @@ struct UnmovedGroups: Codable {
     ///
     /// - Complexity: O(*n* log *n*) in the watched groups
     init(of look: Look, at now: Instant) {
-        let own = look.watched.filter { $0.members.contains { $0.name == look.heading.node } }
+        let listed = look.watched.filter { $0.members.contains { $0.name == look.heading.node } }
+        // A stream's consumers follow it, although a poll may still show them where it was. Never iterated.
+        let moved = listed.isEmpty ? [] : Set(look.groups.lazy.map(\.key))
+        let own = listed.filter { $0.id.key.count == 1 || !moved.contains(Array($0.id.key.dropLast())) }
         text = Self.list(own, atMost: BrokerFacts.longestText)
         let only = look.onlyCopies(on: look.heading.node, afterDrain: true).filter { $0.id.kind != WatchedGroup.quorum }
         onlyCopies = Self.list(only, atMost: Self.longestName + 2 * Self.ending)

@@ -61,6 +61,9 @@ public struct NodeAttributes: Hashable, Codable, Sendable {
         /// Whether the answers to its polls are late, so that its reports may be out of date.
         var isSlow: Bool { complaints.contains { $0.kind == .overduePoll } }
 
+        /// Whether its agent has seen its broker stop.
+        var isStopped: Bool { complaints.contains { $0.kind == .stopped } }
+
         /// Whether its broker is in no state to take a replica.
         var isAlarmed: Bool { complaints.contains { [.alarm, .failedDisk, .otherCluster].contains($0.kind) } }
     }

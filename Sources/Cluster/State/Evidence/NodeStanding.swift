@@ -41,6 +41,8 @@ struct NodeStanding: Hashable, Codable {
     var isAlarmed = false
     /// Whether the answers to its agent's polls are late.
     var isSlow: Bool = false
+    /// Whether its agent has seen its broker stop. The last report of a broker that was written for Muster outlasts that.
+    var isStopped: Bool = false
     /// Whether an operator has removed it. Only ``NodeStandings`` notes this.
     var isRemoved = false
 
@@ -74,7 +76,7 @@ struct NodeStanding: Hashable, Codable {
 
     /// Whether its reports still count, although they may be out of date. No move or stop may rest on them.
     var isInDoubt: Bool {
-        isSlow && isSpeaking
+        (isSlow || isStopped) && isSpeaking
     }
 
     /// Whether a group that its agent does not report is not on its broker.
@@ -109,6 +111,6 @@ extension NodeStanding {
         hasReportedAll = state.hasFullReport(of: member.id) && !state.isReportFormer(of: member)
         let troubles = state.attributes(of: member.id)?.troubles
         (isDeaf, isAlarmed) = (troubles?.isDeaf ?? false, troubles?.isAlarmed ?? false)
-        isSlow = troubles?.isSlow ?? false
+        (isSlow, isStopped) = (troubles?.isSlow ?? false, troubles?.isStopped ?? false)
     }
 }

@@ -56,7 +56,7 @@ package struct PartitionTally {
                     unreached[voter.node, default: (view.partitions[index].id, 0)].count += 1
                 }
             }
-            guard group.phase == .established else { continue }
+            guard group.phase == .established, !view.creating.contains(view.partitions[index].id) else { continue }
             if !slow.isEmpty, group.reached == 0 {
                 unheard.append(group)
             } else {

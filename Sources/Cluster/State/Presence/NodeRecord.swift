@@ -50,16 +50,19 @@ struct NodeRecord: Codable {
         /// Whether a copy explains why its polls are late, and why other brokers miss it.
         private var isCongested: Bool { standing.isSlow && isReceiving }
 
-        fileprivate var isBrokerGone: Bool { standing.isBrokerGone && !isOnlyLate && !isCongested }
+        fileprivate var isBrokerGone: Bool {
+            standing.isStopped || standing.isBrokerGone && !isOnlyLate && !isCongested
+        }
 
         /// Whether anybody misses its agent or its broker, if only for a moment.
         fileprivate var isMissed: Bool {
-            standing.isBrokerGone && !isOnlyLate || standing.agent == .suspect || standing.agent == .dead
+            standing.isStopped || standing.isBrokerGone && !isOnlyLate || standing.agent == .suspect
+                || standing.agent == .dead
         }
 
         fileprivate var isWell: Bool {
             standing.agent == .alive && standing.state == .serving && standing.hasReportedAll && !standing.isSlow
-                && !hasStaleClaim
+                && !standing.isStopped && !hasStaleClaim
         }
     }
 
@@ -153,8 +156,8 @@ struct NodeRecord: Codable {
 
     // MARK: - Failures
 
-    /// A node has failed if it is dead, if its broker has been gone for a while, or if it has lost a leadership while it
-    /// was missed.
+    /// A node has failed if it is dead, if its broker has stopped or has been gone for a while, or if it has lost a
+    /// leadership while it was missed.
     ///
     /// For example, a broker hangs at 0 s, its peers miss it at 2 s, and elect another leader at 3 s. That is a failure.
     /// If its polls only time out while its peers reach it, the outage stays open, and ends without one.
@@ -177,7 +180,7 @@ struct NodeRecord: Codable {
             let isLost: Bool = current.goneSince.map { now - $0 >= limits.grace } ?? false
             if sample.isExcused {
                 current.verdict = .excused
-            } else if sample.isDead || isLost || wasDeposed {
+            } else if sample.isDead || sample.standing.isStopped || isLost || wasDeposed {
                 current.verdict = .failure
                 noteFailure(limits, at: now)
             } else if isGone, isFlapping(at: now) {

@@ -12,6 +12,8 @@ public struct ClusterView: Sendable {
     public var constraints: [PlacementRule] = []
     /// The topics in force, in no particular order.
     package var topics: [TopicView] = []
+    /// The partitions of new topics that are still being created. Never iterated.
+    package var creating: Set<PartitionID> = []
     /// The newest plan known, if a coordinator made one.
     public var plan: PlanView?
     /// The coordinator, and why it waits or why there is none.
@@ -94,10 +96,15 @@ public struct MemberView: Hashable, Sendable {
     public var schedulingRemaining: Nanoseconds?
     /// How many replicas still have to leave it, if it is drained or replaced.
     public var replicasToMove = 0
+    /// Whether its broker serves.
+    public var brokerState: BrokerState { brokerFinding.state }
+    var brokerFinding: BrokerFinding = BrokerFinding()
+    /// Whether it has no broker, and has been dead for longer than the cluster waits for any node.
+    var isWrittenOff: Bool = false
     /// Whether it has ever reported what its broker holds.
     package var hasReported = true
     /// Whether its agent has restarted, and its broker has not reported since.
-    var isReportFormer = false
+    package var isReportFormer = false
     /// Whether it is present, and reports that its broker does not answer.
     package var isBrokerAbsent = false
     /// Whether its broker has cordoned all its disks.
@@ -167,6 +174,8 @@ public struct PartitionView: Hashable, Sendable {
     /// ``GroupStanding/minInSync``
     package var minInSync: Int?
     package var phase = GroupPhase.established
+    /// Whether it is declared, and has never existed.
+    var isUncreated: Bool = false
     /// The bytes that are written to it per second, averaged over some hours; nil if no broker has told that yet.
     public var traffic: UInt64?
     /// What subscribers are told. It also depends on the node's earlier views.

@@ -148,6 +148,7 @@ package struct PartitionSurvey: Sendable {
             ? row.holders.indices.lazy.compactMap { row.holders[$0].report.wantedReplicas }.max()
             : row.replicationFactor
         (view.voting, view.traffic) = (row.voting, row.traffic)
+        view.isUncreated = group == nil && row.isDeclared && !row.hasExisted
         if let group { (view.minInSync, view.phase) = (row.minInSync(of: group), evidence.phase(of: group, row)) }
         view.isReassigning = group.flatMap(row.report(on:))?.upcomingVoters.isEmpty == false
         view.noteBeginnings { evidence.standing(of: $0).agent == .alive }

@@ -33,7 +33,7 @@ struct EventHandler {
             "MUSTER_EVENT": event.kind, "MUSTER_REVISION": String(event.revision), "MUSTER_STALE": staleness,
             "MUSTER_MEMBER_NAME": member?.name, "MUSTER_MEMBER_ID": member?.id,
             "MUSTER_MEMBER_ADDRESS": member?.address,
-            "MUSTER_MEMBER_STATE": member?.state.rawValue,
+            "MUSTER_MEMBER_STATE": member?.state.rawValue, "MUSTER_MEMBER_BROKER": member?.brokerState?.rawValue,
             "MUSTER_MEMBER_DOMAIN": member?.domain?.joined(separator: "/"),
         ]
         for (key, value) in (member?.tags ?? [:]).sorted(by: { $0.key < $1.key }) {

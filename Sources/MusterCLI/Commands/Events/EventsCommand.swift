@@ -15,11 +15,14 @@ struct EventsCommand: AsyncParsableCommand {
 
     static let configuration = CommandConfiguration(
         commandName: "events",
-        abstract: "Stream membership changes: joins, suspicions, failures and departures.",
+        abstract: "Stream membership changes: joins, failures and departures of members and their brokers.",
         discussion: """
             The stream starts with a snapshot of all members, followed by one line per change, until the agent stops or you press \
             Ctrl-C. Each line includes the member's failure domains and tags. A member leaves "temporarily", as for a restart, or \
             "permanently".
+
+            brokerDown, brokerUp and brokerUnknown report the state of a member's broker. In JSON, their change is "updated", and the \
+            member has a "formerBrokerState".
 
             --partitions adds each partition's leader and replicas, and a line whenever they change.
 
@@ -38,13 +41,14 @@ struct EventsCommand: AsyncParsableCommand {
 
             --exec runs a shell command for each event instead of printing it, one at a time and in order, and implies --follow. \
             The command gets the event's JSON on standard input, and the variables MUSTER_EVENT, MUSTER_REVISION, MUSTER_STALE, \
-            MUSTER_MEMBER_NAME, _ID, _ADDRESS, _STATE and _DOMAIN, and MUSTER_TAG_<KEY>. If it fails, the next event follows. \
+            MUSTER_MEMBER_NAME, _ID, _ADDRESS, _STATE, _BROKER and _DOMAIN, and MUSTER_TAG_<KEY>. If it fails, the next event follows. \
             To keep a list current, use 'muster members --exec'.
 
             EXAMPLES
               muster events
               muster events --follow --tags --partitions
               muster events --kind died,left --skip-stale --exec 'logger "gone: $MUSTER_MEMBER_NAME"'
+              muster events --kind brokerDown --exec 'logger "broker down: $MUSTER_MEMBER_NAME"'
               muster events --json | jq --unbuffered 'select(.change == "died") | .member.name'
               muster events --json | jq --unbuffered 'select(.change == "left" and .member.departure == "forGood") | .member.name'
               muster events --partitions --json | jq --unbuffered -c '.partitions[]? | [.topic, .index, .leader]'

@@ -15,9 +15,20 @@ protocol SelectableEvent: StreamRecord {
 }
 
 extension UpdateRecord: SelectableEvent {
-    static var kinds: [String] { ["snapshot"] + EventRecord.Change.allCases.map(\.rawValue) + ["tags", "partitions"] }
+    private static let brokerKinds: [MemberBrokerState: String] = [
+        .up: "brokerUp", .down: "brokerDown", .unknown: "brokerUnknown",
+    ]
 
-    var kind: String { change?.rawValue ?? type.rawValue }
+    static var kinds: [String] {
+        ["snapshot"] + EventRecord.Change.allCases.map(\.rawValue) + brokerKinds.values.sorted() + [
+            "tags", "partitions",
+        ]
+    }
+
+    var kind: String {
+        let broker = member?.formerBrokerState == nil ? nil : member?.brokerState
+        return broker.flatMap { Self.brokerKinds[$0] } ?? change?.rawValue ?? type.rawValue
+    }
 
     func selecting(_ kinds: [String]) -> Self? { kinds.contains(kind) ? self : nil }
 }

@@ -29,6 +29,11 @@ struct ToldMembers {
         var snapshot = record
         for member in listed.filter({ !$0.isPresent }) + listed.filter(\.isPresent) {
             let told = former[member.id]
+            // As in the agent's stream, a broker's state changes only in a line of its own.
+            var (member, broker) = (member, member)
+            if let state = told?.brokerState, member.brokerState ?? state != state {
+                (member.brokerState, broker.formerBrokerState) = (state, state)
+            }
             if let told, told.state == .dead, member.state == .suspect, member.incarnation == told.incarnation {
                 // This agent is only behind the last one.
                 members?[member.id] = told
@@ -38,6 +43,7 @@ struct ToldMembers {
             } else if followsTags, member.isPresent, member.tags != nil, !member.hasLabels(of: told) {
                 lines.append(line(nil, member))
             }
+            if broker.formerBrokerState != nil { lines.append(line(.updated, broker)) }
         }
         return lines + [snapshot]
     }

@@ -40,7 +40,11 @@ struct FollowedList {
             members = next
         } else if let member = line.member, line.change != .nameConflict {
             let next = line.change == .forgotten ? nil : selected(member)
-            if next?.withoutIncarnation != members[member.id]?.withoutIncarnation { noteChange(at: now) }
+            if next?.withoutIncarnation != members[member.id]?.withoutIncarnation {
+                noteChange(at: now)
+                // Clients are being sent to that broker.
+                if member.formerBrokerState != nil, member.brokerState == .down { retryAt = retryAt ?? now }
+            }
             members[member.id] = next
         }
     }
@@ -72,6 +76,7 @@ struct FollowedList {
     private func selected(_ member: EventRecord.Member) -> EventRecord.Member? {
         var member = member
         (member.domain, member.tags) = (member.domain ?? [], member.tags ?? [:])
+        member.formerBrokerState = nil
         return selects(member) ? member : nil
     }
 

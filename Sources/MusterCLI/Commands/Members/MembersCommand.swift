@@ -9,6 +9,8 @@ struct MembersCommand: AsyncParsableCommand {
         commandName: "members",
         abstract: "List the members of the cluster.",
         discussion: """
+            STATE is the state of the agent, and BROKER that of its broker. A broker is up while it serves, even without its agent.
+
             Filters also apply to named members. With a single name, --json prints one object, or null if a filter excludes it.
 
             --exec runs a shell command with the filtered list as a JSON array on standard input: once at the start, and again \
@@ -22,7 +24,8 @@ struct MembersCommand: AsyncParsableCommand {
               muster members --tag role=gateway --rack eu-a
               muster members -o wide                  with versions and keys
               muster members --json | jq -r '.[] | select(.state == "alive") | .address'
-              muster members --tag http --state alive,suspect --exec update-upstreams
+              muster members --broker down
+              muster members --tag http --broker up --exec update-upstreams
 
             EXIT STATUS
               0 done
@@ -39,6 +42,13 @@ struct MembersCommand: AsyncParsableCommand {
             "Show only members in this state: alive, suspect, dead or left. Can be repeated.", valueName: "state"),
         transform: { try [$0].splitAtCommas.map(MembersCommand.state) })
     var state: [[MemberRecordState]] = []
+
+    @Option(
+        help: ArgumentHelp(
+            "Show only members whose broker is in this state: up, down, unknown or none. Can be repeated.",
+            valueName: "state"),
+        transform: { try [$0].splitAtCommas.map(MembersCommand.brokerState) })
+    var broker: [[MemberBrokerState]] = []
 
     @Option(
         help: ArgumentHelp(
@@ -77,11 +87,19 @@ struct MembersCommand: AsyncParsableCommand {
         return state
     }
 
+    private static func brokerState(_ word: String) throws -> MemberBrokerState {
+        guard let state = MemberBrokerState(rawValue: word) else {
+            throw ValidationError("expected up, down, unknown or none")
+        }
+        return state
+    }
+
     /// Whether a member passes all filters.
     func selects(_ member: MemberRecord) -> Bool {
         let hasTags = tag.allSatisfy { Self.matches([$0].splitAtCommas[...], member.tags) }
         let isInRack = (rack + rack.splitAtCommas).contains(where: member.isIn)
         return hasTags && (rack.isEmpty || isInRack) && (state.isEmpty || state.joined().contains(member.state))
+            && (broker.isEmpty || broker.joined().contains(member.brokerState ?? .unknown))
     }
 
     /// Whether all tags of a comma-separated list match. A comma may also be part of a value.
@@ -104,9 +122,10 @@ struct MembersCommand: AsyncParsableCommand {
 
     private func follow(_ names: [String], with command: String) async throws {
         let handler = ListHandler(ShellCommand(command, timeout: execTimeout?.duration ?? .seconds(30))) { member in
-            let record = MemberRecord(
+            var record = MemberRecord(
                 id: member.id, name: member.name, address: member.address, state: member.state,
                 incarnation: member.incarnation, domain: member.domain ?? [], tags: member.tags ?? [:])
+            record.brokerState = member.brokerState
             return (names.isEmpty || names.contains(member.name) || names.contains(member.id)) && selects(record)
         }
         try await query.agent.withClient { try await handler.follow($0) }

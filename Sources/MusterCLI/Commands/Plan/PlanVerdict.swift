@@ -38,7 +38,9 @@ enum PlanVerdict: Int32 {
                 .movesToMake
             } else if isRefused {
                 .infeasible
-            } else if isAsked || status.dataFaults.contains(where: { $0.needsOperator != true }) {
+            } else if isAsked || status.partitions.creating != nil
+                || status.dataFaults.contains(where: { $0.needsOperator != true })
+            {
                 .movesToMake
             } else if !status.dataFaults.isEmpty {
                 .infeasible

@@ -73,6 +73,19 @@ import Testing
         #expect(fault(draining: "a") == "ignored" && fault(draining: "b") == nil)
     }
 
+    @Test(arguments: [false, true]) func aDrainedDiskIsNotEmptyWhileItCanGetAReplica(isCordoned: Bool) {
+        var report = BrokerDisks(["a", "b"].map { BrokerDisks.Disk(path: $0, capacity: 1_000, free: 1_000) })
+        report.list[0].isCordoned = isCordoned
+        func layout(awaitsCordon: Bool) -> DiskLayout {
+            for disk in report.list.indices { report.list[disk].awaitsCordon = awaitsCordon }
+            let look = Look(Look.Heading(node: "1"), groups: [])
+            return DiskLayout.all(of: [("1", report)], in: look, draining: [DiskName(node: "1", path: "a")])[0]
+        }
+        #expect(layout(awaitsCordon: true).publishedDisks.map(\.isEmpty) == [false, true])
+        #expect((layout(awaitsCordon: true).cordonFault != nil) == isCordoned)
+        #expect(layout(awaitsCordon: false).publishedDisks.map(\.isEmpty) == [true, true])
+    }
+
     @Test(arguments: 1...40 as ClosedRange<UInt64>) func smallReplicasAreBalancedWithFewBytes(seed: UInt64) {
         let (capacities, replicas) = drawn(seed, largest: 10)
         let before = layout(capacities: capacities, replicas: replicas)

@@ -181,14 +181,15 @@ import Testing
         bench.heading.late = ["r4"]
         bench.look([])
         var attributes = NodeAttributes()
-        attributes.troubles.complaints = bench.ledger.complaints + [BrokerComplaint(.overduePoll, text: "3 s")]
+        attributes.troubles.complaints =
+            bench.ledger.complaints + [BrokerComplaint(.overduePoll, text: "3 s"), .stopped]
         guard case .attributes(let heard) = try StatePayload(.attributes, from: attributes.encoded()) else {
             throw WireError.badValue
         }
         #expect(Set(heard.troubles.complaints.map(\.kind)) == Set(BrokerComplaint.Kind.allCases) && heard.tags.isEmpty)
         let texts: Set = [
             "disk, memory", "/data/b", String(repeating: "ä", count: 50), "consumer lost", "consumer short (r3)",
-            "consumer behind (r3)", "far", "3 s", "r4", "the disk",
+            "consumer behind (r3)", "far", "3 s", "r4", "the disk", "",
         ]
         #expect(Set(heard.troubles.complaints.map(\.text)) == texts)
     }

@@ -52,6 +52,18 @@ import Testing
         #expect(text?.hasSuffix(" more") == true && text?.utf8.count ?? 0 <= BrokerFacts.longestText)
     }
 
+    @Test func theConsumersOfAStreamThatHasMovedDoNotStayBehind() {
+        let consumer = WatchedGroup(
+            .init(kind: "consumer", key: ["jobs", "c"], name: "c"), leader: nil,
+            members: [Look.Member(name: "r1", lag: 0)])
+        var stream = Look.Group(
+            PartitionID(topic: "jobs", index: 0), wants: 1, leader: "r2", members: [Look.Member(name: "r2", lag: 0)])
+        stream.key = ["jobs"]
+        let left = UnmovedGroups(
+            of: Look(.init(node: "r1"), groups: [stream], watched: [consumer]), at: .init(nanoseconds: 0))
+        #expect(left.text == nil && left.onlyCopies == "consumer c")
+    }
+
     @Test func theLastReplicaOnAFailedDiskStaysKnown() {
         var bench = LedgerBench()
         var (shared, alone) = (

@@ -12,7 +12,7 @@ struct Lookout {
     static let repeatDelay = Duration.milliseconds(100)
 
     private let servers: Servers
-    private var connection: Connection?
+    private(set) var connection: Connection?
     private var names = ServerNames()
     private var agents: Set<String>?
     /// The servers that did not respond to the last request.

@@ -11,7 +11,8 @@ final class Socket: Transport {
         case wait(Int32)
     }
 
-    private let descriptor: Int32
+    let descriptor: Int32
+    private let address: SocketAddress
     private let host: any Host
     private var session: TLSSession?
     private(set) var isLocal = false
@@ -19,8 +20,9 @@ final class Socket: Transport {
     init(to address: SocketAddress, host: any Host, until deadline: Duration) throws(Failure) {
         let descriptor = socket(
             address.family, Int32(SOCK_STREAM.rawValue | SOCK_NONBLOCK.rawValue | SOCK_CLOEXEC.rawValue), 0)
-        guard descriptor >= 0 else { throw Failure("cannot connect: \(SystemError.message(for: errno))") }
+        guard descriptor >= 0 else { throw Self.connectFailure(errno) }
         self.descriptor = descriptor
+        self.address = address
         self.host = host
         var code = address.withPointer { connect(descriptor, $0, $1) == 0 ? 0 : errno }
         if code == EINPROGRESS {
@@ -28,7 +30,7 @@ final class Socket: Transport {
             code = ETIMEDOUT
             if wait(for: POLLOUT, until: deadline) { getsockopt(descriptor, SOL_SOCKET, SO_ERROR, &code, &length) }
         }
-        guard code == 0 else { throw Failure("cannot connect: \(SystemError.message(for: code))") }
+        guard code == 0 else { throw Self.connectFailure(code) }
         var isOn: Int32 = 1
         setsockopt(descriptor, Int32(IPPROTO_TCP), TCP_NODELAY, &isOn, socklen_t(MemoryLayout<Int32>.size))
         let own = SocketAddress { getsockname(descriptor, $0, &$1) }
@@ -36,6 +38,23 @@ final class Socket: Transport {
     }
 
     deinit { close(descriptor) }
+
+    private static func connectFailure(_ code: Int32) -> Failure {
+        Failure("cannot connect: \(SystemError.message(for: code))")
+    }
+
+    /// Whether nothing listens at its address any more. A process that is killed may close its listener after its connections.
+    var isServerGone: Bool {
+        for _ in 0..<3 {
+            do throws(Failure) {
+                _ = try Socket(to: address, host: host, until: host.now + .milliseconds(100))
+            } catch {
+                if error == Self.connectFailure(ECONNREFUSED) { return true }
+            }
+            host.sleep(for: .milliseconds(10))
+        }
+        return false
+    }
 
     func encrypt(_ settings: TLSSettings, until deadline: Duration) throws(Failure) {
         let session = try TLSSession(settings, on: descriptor)

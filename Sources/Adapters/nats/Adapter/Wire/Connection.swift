@@ -19,7 +19,7 @@ final class Connection {
     /// Whether a subscription has had a message, or the server has greeted again, since ``takeNotices()``.
     private(set) var hasNews = false
 
-    private let transport: any Transport
+    let transport: any Transport
     private let host: any Host
     private let inbox: String
     private var reader = FrameReader()

@@ -19,6 +19,7 @@ main([Given, CookieFile]) ->
     try
         Node = connection:open(Name, CookieFile),
         ok = io:setopts(user, [binary, {encoding, latin1}]),
+        node_watch:start(Node),
         has_change_pipes() andalso spawn_link(fun() -> serve_changes(Node) end),
         serve(Node, open_port({fd, 1, 1}, [out, binary]), 0, #{})       % `user` would convert each answer twice
     catch

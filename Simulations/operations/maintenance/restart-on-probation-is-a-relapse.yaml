@@ -1,9 +1,9 @@
 # A node fails three times. During its probation its broker restarts within `expire_after`. Afterwards it fails again.
 #
-# Why this exists: such a broker has no adapter and leads nothing, so no voter hears of the restart. The probation is not prolonged.
+# Why this exists: such a broker has no adapter and leads nothing, so only its closed stream shows the restart.
 format: 1
-name: unnoticed-restart-is-no-relapse
-about: A restart that no voter hears of does not count against a node.
+name: restart-on-probation-is-a-relapse
+about: A restart during a probation prolongs it.
 seeds: [321]
 run: {warmup: 20s, until: 715s}
 nodes: {count: 5, racks: 3, config: {recover_after: 900s, flap_quiet: 40s}}
@@ -25,4 +25,4 @@ timeline:
 expect:
   always: [no-harm]
   eventually:
-    - {leads: 1, at: n3, within: 40s, after: 640s}
+    - {reports: flapping, about: n3, within: 1s, after: 690s}
