@@ -6,7 +6,7 @@ package import SWIM
 package struct BrokerStateWatch: Sendable {
     /// How long a broker stays up without any evidence once its agent is dead. Sightings take a round of gossip.
     private static let deathPatience: Nanoseconds = .seconds(3)
-    /// How long a stop outweighs the word of other brokers. Kafka's list a crashed one as in sync for 9 s.
+    /// How long a stop outweighs the word of other brokers. Kafka lists a crashed one as in sync for 9 s.
     private static let proofPatience: Nanoseconds = .seconds(15)
 
     private struct Record {
