@@ -6,6 +6,30 @@ import TestSupport
 import Testing
 
 extension SystemTests {
+    /// The C library overwrites the agent's freed memory, so that a later use of it crashes.
+    @Test func anAgentSurvivesAdaptersThatExitAtOnce() async throws {
+        try await LocalCluster.with { cluster in
+            let starts = cluster.path("starts")
+            try cluster.write("echo >>\(starts); echo '{\"node\":\"r1\",\"groups\":[]}'", to: "adapter")
+            var configuration = LocalAgentConfiguration(
+                cluster: "system-test", name: "n1", rack: "rack", port: try LoopbackSocket.freePorts(1)[0])
+            configuration.more =
+                "driver: {kind: adapter, adapter: {command: [/bin/sh, \(cluster.path("adapter"))], interval: 100ms}}\n"
+            try cluster.configure(configuration)
+            let agent = try ChildProcess(
+                Program.path, arguments: ["agent", "--config", cluster.path("n1.yaml"), "--stop-with-input"],
+                output: cluster.path("n1.log"),
+                environment: [
+                    "MALLOC_PERTURB_": "165", "GLIBC_TUNABLES": "glibc.malloc.tcache_count=0:glibc.malloc.mxfast=0",
+                ])
+            defer { agent.killAndReap() }
+            try await cluster.wait(for: "50 adapters", within: .seconds(60)) {
+                !agent.isRunning || FileManager.default.contents(atPath: starts)?.count ?? 0 >= 50
+            }
+            #expect(agent.isRunning, "\(cluster.logTail("n1", lines: 40))")
+        }
+    }
+
     /// Three agents beside a broker that knows nothing about Muster: `config/examples/adapter.py`, which keeps its
     /// groups in a file. One node is emptied, so its group gets another member and drops this one. A group with a
     /// member that has no agent is not changed.

@@ -45,19 +45,21 @@ final class AdapterProcess: Sendable {
     /// From now on, calls a function whenever the adapter writes that its broker is down. Later calls do nothing.
     func listen(_ onBrokerStop: @escaping @Sendable () -> Void) {
         guard let notices = child.notices, !state.withLock({ exchange(&$0.isListenedTo, with: true) }) else { return }
-        // The source outlives this value, until the end of the process closes the pipe.
+        // The reader outlives this value, until the end of the process closes the pipe.
         let descriptor = fcntl(notices, F_DUPFD_CLOEXEC, 0)
         guard descriptor >= 0 else { return }
-        let source = DispatchSource.makeReadSource(fileDescriptor: descriptor)
-        source.setEventHandler {
+        // A read source would need no thread, but libdispatch uses freed memory when the pipe of one is closed.
+        DispatchQueue(label: "muster.adapter.notices").async {
+            defer { close(descriptor) }
             var bytes = [UInt8](repeating: 0, count: 512)
-            let count = read(descriptor, &bytes, bytes.count)
-            guard count >= 0 else { return }
-            // A program that prints anything else there does not know this pipe.
-            if bytes.prefix(count).starts(with: "down\n".utf8) { onBrokerStop() } else { source.cancel() }
+            while true {
+                let count = read(descriptor, &bytes, bytes.count)
+                if count < 0, errno == EINTR { continue }
+                // A program that prints anything else there does not know this pipe.
+                guard count > 0, bytes.prefix(count).starts(with: "down\n".utf8) else { return }
+                onBrokerStop()
+            }
         }
-        source.setCancelHandler { close(descriptor) }
-        source.activate()
     }
 
     /// Returns false if the process takes no more requests. Otherwise ``endRequest(retiring:)`` has to follow.

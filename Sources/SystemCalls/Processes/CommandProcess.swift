@@ -16,7 +16,7 @@ package struct CommandProcess: ~Copyable, Sendable {
     package let standard: Pipes
     /// The program's descriptors 3 and 4; nil unless they were asked for.
     package let extra: Pipes?
-    /// This process's end of the pipe from descriptor 5, which comes with those. Reading does not wait.
+    /// This process's end of the pipe from descriptor 5, which comes with those. Reading waits.
     package let notices: Int32?
     /// This process's end of the pipe from standard error. Reading does not wait.
     package let errors: Int32
@@ -63,6 +63,7 @@ package struct CommandProcess: ~Copyable, Sendable {
             let third = try CommandProcess.pipe(waiting: .writing)
             own.append(third.reading)
             extraEnds.append(third.writing)
+            _ = fcntl(third.reading, F_SETFL, 0)
             notices = third.reading
         }
         let inherited = [standardInput, outputEnd, errorsEnd] + extraEnds
