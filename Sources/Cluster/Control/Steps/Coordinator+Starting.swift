@@ -220,6 +220,7 @@ extension Coordinator {
 extension PlacementTarget.Goal {
     /// Whether it replaces a member of a group that keeps more replicas than its replication factor.
     fileprivate func movesExtraReplica(of partition: Diagnosis) -> Bool {
-        change.target.count > partition.replicationFactor && !receivers.isEmpty && !move.remove.isEmpty && ending == nil
+        !receivers.isEmpty && !move.remove.isEmpty && ending == nil
+            && change.target.count > partition.standing.replicationFactor
     }
 }
