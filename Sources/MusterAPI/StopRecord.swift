@@ -30,6 +30,8 @@ public struct StopRecord: Hashable, Codable, Sendable {
     public var loses: String?
     /// Why a roll does not begin with this member while the cluster is unhealthy; nil if nothing is against that.
     public var rollObstacle: String?
+    /// Why a roll does not restart this member together with those in ``with``; nil if nothing is against that.
+    public var rollConflict: String?
     /// Another member that is about to stop, or whose host has a scheduled shutdown; nil if there is none. A roll waits for it.
     public var alsoStopping: String?
     /// The other members that the request assumed to be stopped; nil if there are none.

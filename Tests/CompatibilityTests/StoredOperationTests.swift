@@ -14,7 +14,7 @@ import Testing
     private static let partition = PartitionID(topic: "t", index: 7)
 
     private static func roll(needsReboot: Bool) -> DirectiveEntry.Content {
-        var roll = Roll(token: 3, list: 4, node: "a", accepted: [.acceptStalls])
+        var roll = Roll(token: 3, list: 4, nodes: ["a"], accepted: [.acceptStalls])
         (roll.isRestarted, roll.needsReboot) = (true, needsReboot)
         return .roll(roll)
     }

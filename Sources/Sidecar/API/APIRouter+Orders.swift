@@ -40,14 +40,11 @@ extension APIRouter {
         }
         router.get(route(APIPath.roll)) { _, _ in
             let view = source.view
-            guard let roll = view.roll?.roll else {
+            guard let roll = view.roll else {
                 throw Problem(
                     type: "no-roll", title: "no roll", status: 404, detail: "no rolling restart has been started")
             }
-            var record = RollRecord(roll, stage: view.rollStage)
-            if view.roll?.isAgentOnly == true { record.agentOnly = true }
-            if view.roll?.isShutdownScheduled == true { record.shutdownScheduled = true }
-            return try Self.answer(record)
+            return try Self.answer(RollRecord(roll, stage: view.rollStage))
         }
         router.post(route(APIPath.roll)) { request, _ in
             let example = #"{"token":"1f","list":"2e","node":"n1","acceptsStalls":false,"restarted":false}"#

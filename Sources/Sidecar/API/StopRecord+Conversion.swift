@@ -19,6 +19,7 @@ extension StopRecord {
         unavailable = text.list(answer.unprotected + answer.stalled, answer.unprotectedWatched + answer.stalledWatched)
         loses = text.list(answer.lost)
         alsoStopping = answer.first.map(names)
+        rollConflict = answer.conflict.map(text.conflict)
         if !answer.missingFlags.isEmpty { flags = answer.missingFlags.map(\.rawValue) }
         switch answer.outlook {
         case .mayStop: if !answer.isYes { onlyStalls = true }
@@ -37,6 +38,7 @@ extension RollObstacle {
     func text(words: BrokerWords) -> String {
         switch self {
         case .agentMissing: "its agent is not responding"
+        case .brokerDown: "it is not responding"
         case .weakens(let partitions, let watched):
             "\(StopWords(answer: StopAnswer(), words: words).list(partitions, watched) ?? "a partition") would lose another replica"
         case .lastVoter: "a Muster voter is down, and the voters would lose quorum without this one"
@@ -91,13 +93,13 @@ private struct StopWords {
             list(answer.led).map {
                 "it leads \($0)" + (answer.isCoordinated ? "" : ", and there is no coordinator to transfer leadership")
             })
-        let others = answer.earlier.map(names).joined(separator: ", ")
-        let orScheduled = hasAgents ? " or has a shutdown scheduled" : ""
+        let isOne = answer.earlier.count == 1
+        let orScheduled = hasAgents ? " or \(isOne ? "has" : "have") a shutdown scheduled" : ""
         let lack = answer.isBelowMinimum ? "would fall below \(words.minimum)" : "would lose quorum"
         reasons.append(
             list(answer.endangered).map {
                 "\($0) \(lack)"
-                    + (others.isEmpty ? "" : ", because \(others) is also stopping\(orScheduled)")
+                    + (Self.alsoStopping(answer.earlier.map(names)).map { ", because \($0)\(orScheduled)" } ?? "")
             })
         reasons.append(list([], answer.endangeredWatched).map { "\($0) would have too few members in sync" })
         if answer.isHandingOver { reasons.append(list([], answer.ledWatched).map { "it leads \($0)" }) }
@@ -107,8 +109,7 @@ private struct StopWords {
     }
 
     private func outages(names: (MemberID) -> String) -> [String] {
-        let others = answer.stalling.map(names).joined(separator: ", ")
-        let cause = others.isEmpty ? "the broker needs all replicas in sync" : "\(others) is also stopping"
+        let cause = Self.alsoStopping(answer.stalling.map(names)) ?? "the broker needs all replicas in sync"
         let stalls = list(answer.stalled, answer.stalledWatched).map {
             "\($0) will be unavailable for writes without it, because \(cause)"
         }
@@ -116,6 +117,18 @@ private struct StopWords {
             "\($0) will be unavailable without it, because there are too few replicas"
         }
         return [stalls, interruptions, losses].compactMap(\.self)
+    }
+
+    private static func alsoStopping(_ names: [String]) -> String? {
+        names.isEmpty ? nil : "\(names.joined(separator: ", ")) \(names.count == 1 ? "is" : "are") also stopping"
+    }
+
+    func conflict(_ conflict: RollConflict) -> String {
+        switch conflict {
+        case .partitions(let partitions): "\(list(partitions) ?? "a partition") would lose two replicas at once"
+        case .watched(let groups): "\(list([], groups) ?? "a group") would have too few members in sync"
+        case .voters: "Muster's voters would lose quorum"
+        }
     }
 
     private var losses: String? {

@@ -97,11 +97,8 @@ struct ClusterHistory {
         }
         if let roll = view.roll?.roll, let stage = view.rollStage {
             let isOver: Bool = [.done, .finished, .over].contains(stage)
-            current.append(
-                (
-                    "rolling restart of \(roll.node)", !isOver ? "began" : stage == .over ? "stopped" : "done",
-                    roll.node, isOver
-                ))
+            let state: String = !isOver ? "began" : stage == .over ? "stopped" : "done"
+            current += roll.nodes.map { ("rolling restart of \($0)", state, $0, isOver) }
         }
         for each in current where !(isFirst && each.isOver) {
             guard !operations.contains(where: { $0 == (each.name, each.state) }) else { continue }

@@ -119,7 +119,10 @@ package final class StandaloneDriver {
     /// Those of the last response.
     private var brokers: [ClusterPoll.Broker] {
         let running = (reader.overview?.nodes ?? [:]).sorted { ($0.key.count, $0.key) < ($1.key.count, $1.key) }.map {
-            ClusterPoll.Broker(name: $0.key, rules: $0.value.rules.with($0.value.disks), isDrained: $0.value.isDrained)
+            name, node in
+            var broker = ClusterPoll.Broker(name: name, rules: node.rules.with(node.disks), isDrained: node.isDrained)
+            (broker.host, broker.mark) = (node.host, node.mark)
+            return broker
         }
         let stopped = (reader.overview?.stopped ?? [:]).sorted { $0.key < $1.key }.map {
             ClusterPoll.Broker(name: $0.key, rules: nil, isDrained: false, lastRack: $0.value.rules.rack)
@@ -239,7 +242,7 @@ package final class StandaloneDriver {
     }
 
     @discardableResult
-    private func ask(_ request: StandaloneRequest) throws(Failure) -> StandaloneRequest.Response {
+    func ask(_ request: StandaloneRequest) throws(Failure) -> StandaloneRequest.Response {
         let text: Data = Data(try response(to: request.line))
         guard let response = try? JSONDecoder().decode(StandaloneRequest.Response.self, from: text) else {
             throw .failed("cannot parse the adapter's response")

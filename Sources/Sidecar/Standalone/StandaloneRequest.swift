@@ -22,6 +22,12 @@ struct StandaloneRequest: Encodable {
         case release
         /// To leave the running copies at their plain rate, because nothing adjusts their throttles any more.
         case leave
+        /// To claim the cluster for a roll, or to make sure that the claim still holds.
+        case roll
+        case mark
+        case elect
+        /// To end the claim of a roll.
+        case unroll
     }
 
     struct Limit: Encodable {
@@ -29,7 +35,7 @@ struct StandaloneRequest: Encodable {
         var throttle: BrokerThrottle
     }
 
-    struct Partition: Decodable {
+    struct Partition: Codable {
         var topic: String
         var partition: UInt32
     }
@@ -57,6 +63,8 @@ struct StandaloneRequest: Encodable {
     var rate: UInt64?
     /// The directories that stay cordoned, by broker.
     var directories: [String: [String]]?
+    var mark: RollMark?
+    var partitions: [Partition]?
 
     var line: [UInt8] {
         guard let bytes = try? JSONEncoder().encode(self) else { preconditionFailure("a request is always encodable") }

@@ -12,6 +12,8 @@ package struct BrokerOverview: Hashable, Decodable, Sendable {
         /// Its host, if its name does not tell that.
         package var host: String?
         package var disks: BrokerLook.Disks?
+        /// Only Kafka's adapter tells it, to a command that runs without agents.
+        package var mark: RollMark?
 
         package init(rules: BrokerRules = BrokerRules(), isDrained: Bool = false) {
             self.rules = rules
@@ -19,7 +21,7 @@ package struct BrokerOverview: Hashable, Decodable, Sendable {
         }
 
         private enum CodingKeys: String, CodingKey, CaseIterable {
-            case rack, tags, room, alarms, failedDisks, drained, host, disks
+            case rack, tags, room, alarms, failedDisks, drained, host, disks, mark
         }
 
         /// Decodes a node; keys that it does not have are refused.
@@ -29,6 +31,7 @@ package struct BrokerOverview: Hashable, Decodable, Sendable {
             self.init(isDrained: try container.decodeIfPresent(Bool.self, forKey: .drained) ?? false)
             host = try container.decodeIfPresent(String.self, forKey: .host)
             disks = try container.decodeIfPresent(BrokerLook.Disks.self, forKey: .disks)
+            mark = try container.decodeIfPresent(RollMark.self, forKey: .mark)
             rules.rack = try container.decodeIfPresent(String.self, forKey: .rack)
             rules.tags = try container.decodeSetIfPresent(forKey: .tags)
             rules.room = try container.decodeIfPresent(BrokerCondition.Room.self, forKey: .room).map(

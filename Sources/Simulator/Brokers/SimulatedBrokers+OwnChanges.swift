@@ -204,13 +204,29 @@ extension SimulatedBrokers {
         lead(index, by: preferred, reach)
     }
 
+    /// An operator asks for the election of preferred leaders.
+    mutating func electPreferred(of partitions: [PartitionID], at time: UInt64, _ reach: Reach) {
+        copy(to: time, reach)
+        for index in partitions.compactMap({ group(of: $0) }) {
+            guard let preferred = groups[index].preferred.flatMap({ indices[$0] }),
+                mayTakeLead(preferred, of: index, reach)
+            else { continue }
+            lead(index, by: preferred, reach)
+        }
+        unsettle(until: time)
+    }
+
     /// Drains a node's broker, or ends that. A drained broker leads nothing and accepts no replicas. Other members take
     /// over its groups.
     mutating func setDrained(_ isDrained: Bool, _ node: Int, at time: UInt64, _ reach: Reach) {
         copy(to: time, reach)
         processes[node].drainedSince = isDrained ? processes[node].drainedSince ?? time : nil
         unsettle(until: time)
-        guard isDrained, !areDrainsCordons else { return }
+        if isDrained, !areDrainsCordons { transferLeaders(from: node, reach) }
+    }
+
+    /// Other members take over the groups that a node leads, as far as they can.
+    mutating func transferLeaders(from node: Int, _ reach: Reach) {
         for index in groups.indices where self.node(leading: index) == node {
             let heir = nodes(of: groups[index].configuration.voters).first { mayTakeLead($0, of: index, reach) }
             if let heir { lead(index, by: heir, reach) }

@@ -34,7 +34,7 @@ struct PromiseWatch {
     /// The last burst of writes that has put the followers of a topic behind.
     var burst: (topic: String, at: UInt64)?
     /// The node that a roll has stopped last, and when its broker starts again.
-    var rolled: RolledNode?
+    var rolled: [RolledNode] = []
     /// When two looks of one agent in a row last showed a group without a leader.
     var lackShownAt: UInt64?
     /// The remedy that an operator has followed, and when, until it is no longer recommended.

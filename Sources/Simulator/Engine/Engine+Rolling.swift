@@ -12,6 +12,8 @@ struct SimulatedRoll {
     var conductor: RollConductor
     /// When the restart command ends; nil if none runs.
     var commandEndsAt: UInt64?
+    /// Nil with agents.
+    var polled: PolledRoll?
 }
 
 /// Operators that restart brokers with `muster roll`.
@@ -24,12 +26,22 @@ extension Engine {
     private static let briefRestart: UInt64 = 1_000_000_000
 
     mutating func beginRoll(of members: [Int], _ options: RollOptions, fault: Int) {
-        let former = options.resumes ? agent(for: options).flatMap { shownTurn(at: $0) }?.turn : nil
-        let conductor = RollConductor(
-            nodes: members.map { hosts[$0].name }, token: faultKey(fault),
-            accepted: options.acceptsStalls ? [.acceptStalls, .acceptDataLoss] : [],
-            needsReboot: options.needsReboot, timeout: options.timeout, resuming: former)
-        guard let conductor else { return }
+        let names = members.map { hosts[$0].name }
+        var racks: [String: String] = [:]
+        for node in members where options.isByRack { racks[hosts[node].name] = brokers.racks[node] }
+        let nodes = Roll.order(names, racks: racks)
+        guard !scenario.hasNoAgents else { return beginPolledRoll(of: nodes, racks: racks, options, fault: fault) }
+        let agent = agent(for: options)
+        let former = options.resumes ? agent.flatMap { shownTurn(at: $0) }?.turn : nil
+        var plan = RollPlan(nodes: nodes, racks: racks, resuming: former)
+        while let question = plan.question {
+            guard let agent else { return observer.evidence.add(.objections) }
+            let ids = places(of: [question.node] + question.with).map { hosts[$0].id }
+            let answer = self.nodes[agent].stopAnswer(
+                for: ids[0], with: Array(ids[1...]), at: hosts[agent].clock(at: now))
+            plan.answer(conflict: answer.conflict.map { "\($0)" })
+        }
+        guard let conductor = conductor(of: plan, options, fault: fault) else { return }
         for node in members where options.needsReboot {
             renewStatus(of: node, shutdown: hosts[node].status?.shutdown)
             announceStatus(of: node)
@@ -37,6 +49,14 @@ extension Engine {
         rolls.append(SimulatedRoll(fault: fault, options: options, beganAt: now, conductor: conductor))
         conductRoll(of: fault)
     }
+
+    func conductor(of plan: RollPlan, _ options: RollOptions, fault: Int) -> RollConductor? {
+        RollConductor(
+            plan, token: faultKey(fault), accepted: options.acceptsStalls ? [.acceptStalls, .acceptDataLoss] : [],
+            needsReboot: options.needsReboot, timeout: options.timeout)
+    }
+
+    func places(of names: [String]) -> [Int] { names.compactMap { name in hosts.firstIndex { $0.name == name } } }
 
     /// The command asks an agent, and does what is due.
     mutating func conductRoll(of fault: Int) {
@@ -53,6 +73,7 @@ extension Engine {
             roll.commandEndsAt = nil
             roll.conductor.noteCommandEnded(isInDoubt: roll.options.ending == .disconnected, at: elapsed)
         }
+        if roll.polled != nil { return advancePolled(&roll, at: elapsed) }
         guard let agent = agent(for: roll.options) else { return true }
         switch roll.conductor.next(after: shownTurn(at: agent), at: elapsed) {
         case .wait:
@@ -99,7 +120,7 @@ extension Engine {
 
     // MARK: - The restart command
 
-    private mutating func startCommand(of roll: inout SimulatedRoll) {
+    mutating func startCommand(of roll: inout SimulatedRoll) {
         let options = roll.options
         switch options.ending {
         case .atOnce: roll.commandEndsAt = now
@@ -107,15 +128,19 @@ extension Engine {
         case .whenUp: roll.commandEndsAt = now + options.delay + options.down
         case .never: roll.commandEndsAt = .max
         }
-        guard let node = hosts.firstIndex(where: { $0.name == roll.conductor.turn.node }) else { return }
-        watchCommand(for: node, of: roll)
-        restart(options.first, of: node, down: Engine.briefRestart, fault: roll.fault)
+        let round = places(of: roll.conductor.turn.nodes)
+        watchCommands(for: round, of: roll)
+        for node in round { runCommand(for: node, options, fault: roll.fault) }
+    }
+
+    private mutating func runCommand(for node: Int, _ options: RollOptions, fault: Int) {
+        restart(options.first, of: node, down: Engine.briefRestart, fault: fault)
         if options.isScheduled, options.target == .host {
             renewStatus(of: node, shutdown: .imminent)
             announceStatus(of: node)
         }
-        guard options.delay > 0 else { return beginRestart(of: node, fault: roll.fault) }
-        act(.step(fault: roll.fault, .beginRestart(node: node)), at: now + options.delay)
+        guard options.delay > 0 else { return beginRestart(of: node, fault: fault) }
+        act(.step(fault: fault, .beginRestart(node: node)), at: now + options.delay)
     }
 
     mutating func beginRestart(of node: Int, fault: Int) {
@@ -128,6 +153,11 @@ extension Engine {
         case .nothing:
             break
         case .broker:
+            // Kafka's controlled shutdown does that. Agents must not rely on it, because their other brokers have none.
+            if scenario.hasNoAgents, brokerReach(node, node) {
+                settleBrokers(isChanging: true)
+                brokers.transferLeaders(from: node, brokerReach)
+            }
             stopBroker(node, isControlled: true)
             act(.step(fault: fault, .startBroker(node: node)), at: now + down)
         case .agent, .host:

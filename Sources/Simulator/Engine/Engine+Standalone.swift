@@ -61,7 +61,7 @@ extension Engine {
 
     private mutating func start(_ operation: ClusterOperation) {
         // The adapter refuses a second run.
-        guard standalone == nil else { return logExit("another command is running") }
+        guard standalone == nil, rolls.isEmpty else { return logExit("another command is running") }
         guard let poll = clusterPoll() else {
             waitingCommand = nil
             return logExit("Kafka is not responding")
@@ -239,7 +239,7 @@ extension Engine {
         }
     }
 
-    private func clusterPoll() -> ClusterPoll? {
+    func clusterPoll() -> ClusterPoll? {
         let reach: SimulatedBrokers.Reach = brokerReach
         guard let server = bootstrapServer, var look = brokers.look(from: server, at: now, reach) else { return nil }
         for place in look.groups.indices {

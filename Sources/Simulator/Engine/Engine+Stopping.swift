@@ -118,7 +118,8 @@ extension Engine {
                 let needed = scenario.brokers.inSyncBesideStop(among: voters.count, needs: group.needs)
                     ?? (group.isHidden ? 1 : nil)
             else { continue }
-            let leads = group.configuration.leader.map { brokers.nodes(of: [$0]) } == [node]
+            // Without agents, only Kafka's controlled shutdown transfers leaders.
+            let leads = !scenario.hasNoAgents && group.configuration.leader.map { brokers.nodes(of: [$0]) } == [node]
             // A broker that was written for Muster is not polled before a stop, so a burst may be in no report yet.
             let isBurstUnknown =
                 !scenario.brokers.areForeign

@@ -113,6 +113,8 @@ struct SimulatedHost {
     var session: UInt64 = 0
     /// When its broker last started or stopped, and whether the agent had a connection to it at that stop.
     var brokerChange: (at: UInt64, isSeen: Bool) = (0, false)
+    /// What a roll without agents has last noted in its broker, and how often that had started then.
+    var rollMark: (mark: RollMark, starts: UInt64) = (.unmarked, 0)
 
     init(index: Int, name: String, seed: UInt64) {
         self.name = name

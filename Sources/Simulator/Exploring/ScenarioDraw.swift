@@ -3,7 +3,7 @@
 /// The scenarios in files hold the faults that somebody has thought of. These hold the others. Every fault ends, except
 /// one death that the cluster can bear, and then every group must become whole. Some seeds draw an ``OrdinaryDay``,
 /// an ``Outage``, a ``LastingLoss``, a ``SecondFault``, a ``SlowDay``, a ``SmallCluster``, a ``StandaloneDay``, a
-/// ``OneWayCut``, an ``OperationDraw`` or a ``DiskDay``.
+/// ``OneWayCut``, an ``OperationDraw``, a ``DiskDay`` or a ``RollDay``.
 package struct ScenarioDraw {
     /// Faults begin before this second, and have ended by the next one. Then the cluster has at least until the last.
     private static let seconds = (faults: 90, quiet: 135, end: 300)
@@ -48,6 +48,7 @@ package struct ScenarioDraw {
         if var cut = OneWayCut(seed: seed) { return cut.lines().joined(separator: "\n") + "\n" }
         if let text = OperationDraw.commandText(seed: seed) { return text }
         if var day = DiskDay(seed: seed) { return day.lines().joined(separator: "\n") + "\n" }
+        if var day = RollDay(seed: seed) { return day.lines().joined(separator: "\n") + "\n" }
         var draw = ScenarioDraw(seed: seed)
         return draw.lines().joined(separator: "\n") + "\n"
     }

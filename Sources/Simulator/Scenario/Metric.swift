@@ -27,6 +27,8 @@ enum Metric: String, CaseIterable, Sendable {
     case reordered
     /// Brokers that a roll has restarted.
     case rolled
+    /// Rounds in which rolls have restarted them.
+    case rounds
     /// The most bytes, write traffic or leaders' traffic of a running broker at the end, in percent of the mean.
     case loadPeak = "load_peak"
     /// Replicas that were moved to another disk of their broker.

@@ -35,6 +35,8 @@ struct RollOptions: Hashable, Sendable {
     var isScheduled = false
     /// `--reboot`
     var needsReboot = false
+    /// `--by rack`
+    var isByRack: Bool = false
     /// The only agent that is asked; nil: any that is up.
     var through: Int?
 }

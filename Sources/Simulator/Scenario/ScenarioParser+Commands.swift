@@ -3,7 +3,8 @@ import Cluster
 /// The lines of a scenario without agents.
 extension ScenarioParser {
     private static let verbsWithoutAgents: [String] = [
-        "command", "broker-crash", "broker-restart", "broker-slow", "broker-fault", "broker-drain", "adapter-slow",
+        "command", "roll", "broker-crash", "broker-restart", "broker-slow", "broker-fault", "broker-drain",
+        "adapter-slow",
         "append", "consume", "create", "delete", "reassign", "grow", "undo", "cut", "split", "heal",
     ]
 

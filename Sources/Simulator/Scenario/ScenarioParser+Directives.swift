@@ -99,13 +99,14 @@ extension ScenarioParser {
     func roll(_ value: ScenarioNode) throws(ScenarioError) -> Fault.Action {
         let reader = try MappingReader(
             value, name: "roll",
-            allowed: [
-                "nodes", "down", "accept_stalls", "through", "restarts", "ends", "after", "timeout", "resume", "first",
-                "scheduled", "reboot",
-            ], file: file)
+            allowed: ["nodes", "by", "down", "accept_stalls", "restarts", "ends", "after", "timeout", "resume"]
+                + (scenario.hasNoAgents ? [] : ["through", "first", "scheduled", "reboot"]), file: file)
         var roll = RollOptions()
+        roll.isByRack = try reader.value("by", "rack") { $0 == "rack" ? true : nil } ?? false
+        let targets: [RollOptions.Target] = scenario.hasNoAgents ? [.broker, .nothing] : RollOptions.Target.allCases
+        let choices = scenario.hasNoAgents ? "broker or nothing" : "broker, agent, host or nothing"
         roll.target =
-            try reader.value("restarts", "broker, agent, host or nothing", RollOptions.Target.init) ?? roll.target
+            try reader.value("restarts", choices) { word in targets.first { $0.rawValue == word } } ?? roll.target
         roll.ending =
             try reader.value("ends", "at-once, when-up, disconnected or never", RollOptions.Ending.init) ?? roll.ending
         roll.delay = try reader.duration("after") ?? roll.delay

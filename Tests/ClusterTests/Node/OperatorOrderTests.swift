@@ -103,7 +103,7 @@ import Testing
     @Test func aRollIsRefusedBesideAnotherOneAndDuringAPause() throws {
         let harness = try ReplacementTests.settled(seed: 305)
         func turn(_ token: UInt64) -> OperatorOrder {
-            .roll(Roll(token: token, list: 0, node: "e", accepted: []))
+            .roll(Roll(token: token, list: 0, nodes: ["e"], accepted: []))
         }
         #expect(give(turn(1), harness) == nil)
         #expect(give(turn(2), harness) == "roll-under-way")
@@ -115,7 +115,7 @@ import Testing
     }
 
     @Test(arguments: [
-        DirectiveEntry.Content.roll(Roll(token: 3, list: 7, node: "a", accepted: [.acceptDataLoss, .acceptUnseen])),
+        DirectiveEntry.Content.roll(Roll(token: 3, list: 7, nodes: ["a"], accepted: [.acceptDataLoss, .acceptUnseen])),
         .disk(DiskOrder(DiskName(node: "a", path: "/d1"), isDrain: true, acceptsStalls: true)),
     ])
     func acceptedRisksAreSaved(content: DirectiveEntry.Content) {
@@ -128,7 +128,7 @@ import Testing
 
     @Test(arguments: [
         DirectiveEntry.Content.voters(["a", "b", "c"]),
-        .roll(Roll(token: .max, list: 7, node: "a", accepted: [.acceptStalls])),
+        .roll(Roll(token: .max, list: 7, nodes: ["a"], accepted: [.acceptStalls])),
         .failback(Failback(node: "a", page: 2, marks: [0, 9, .max])), .resize(Resize(pattern: "o*", replicas: 3)),
         .rivalry(PartitionID(topic: "o", index: 4)),
     ])

@@ -58,6 +58,8 @@ class Cluster:
         self.calls = 0
         self.silent: list[int] = []
         self.facts: dict[str, object] = {}
+        self.levels: dict[str, str] = {}
+        """The facts `level.BROKER`, which the adapter changes."""
         self.throttles: dict[str, str] = {}
         """The rates of brokers, and the lists of topics."""
         self.changes: list[str] = []
@@ -89,6 +91,7 @@ class Cluster:
         brokers, controller, calls, silent = lines[0].split(" ")
         self.silent = numbers(silent)
         self.brokers, self.has_controller, self.calls = numbers(brokers), controller == "up", int(calls)
+        self.levels = {name: level for name, _, level in (word.partition("=") for word in lines[1].split(" ")) if name.startswith("level.")}
         self.throttles = dict(word.split("=") for word in lines[2].split(" ") if word != "#")
         self.changes = lines[3].split(" ")[1:]
         self.read_disks(lines[4].split(" ")[1:])
@@ -111,7 +114,7 @@ class Cluster:
 
     def write(self, file: IO[str]) -> None:
         print(text(self.brokers), "up" if self.has_controller else "away", self.calls, text(self.silent), file=file)
-        for values in (self.facts, self.throttles):
+        for values in (self.facts | self.levels, self.throttles):
             print(" ".join(f"{name}={value}" for name, value in values.items()) or "#", file=file)
         print("#", *self.changes, file=file)
         futures = (f"future:{broker}:{topic}:{number}={path}:{size}" for (broker, topic, number), (path, size) in self.futures.items())
@@ -129,7 +132,7 @@ class Cluster:
     def reset(self) -> None:
         """Five brokers and two partitions, as each test finds them."""
         with self.change():
-            self.brokers, self.has_controller, self.silent, self.facts = [1, 2, 3, 4, 5], True, [], {}
+            self.brokers, self.has_controller, self.silent, self.facts, self.levels = [1, 2, 3, 4, 5], True, [], {}, {}
             self.throttles, self.changes, self.places, self.futures, self.disk_state = {}, [], {}, {}, []
             self.partitions = {ORDERS: Partition([1, 2, 3], [1, 2, 3], 1), CARTS: Partition([2, 5], [2, 5], 2)}
 

@@ -7,6 +7,7 @@ from pathlib import Path
 
 import standalone_disks
 import standalone_plans
+import standalone_rolls
 from foreign_brokers import ROOT
 from kafka_stand_in import Cluster, Partition, expect, install_client, wait
 from standalone_command import Run
@@ -184,6 +185,7 @@ def check(muster: Path, folder: Path) -> None:
         for test in (
             changes_nothing_unasked, continues_after_a_kill, cancels_at_the_second_interrupt, cancels_the_copies_of_a_killed_run,
             names_what_it_cannot_do, rebalances_within_a_limit, passes_on_variables, *standalone_plans.TESTS, *standalone_disks.TESTS,
+            *standalone_rolls.TESTS,
         ):
             mock.reset()
             test(mock)

@@ -141,7 +141,7 @@ final class Changes {
     }
 
     /** Lets the first replicas of some partitions lead. Returns why Kafka has refused some. */
-    private Map<TopicPartition, String> elect(Admin admin, Set<TopicPartition> partitions) throws Exception {
+    Map<TopicPartition, String> elect(Admin admin, Set<TopicPartition> partitions) throws Exception {
         Map<TopicPartition, String> refusals = new HashMap<>();
         if (partitions.isEmpty()) return refusals;
         try {

@@ -65,6 +65,7 @@ final class Overview {
     /** The groups of the last poll; null before the first one. */
     private Map<TopicPartition, Group> shown;
     private ReplicaProbe probe = ReplicaProbe.NONE;
+    private Map<Integer, String> marks = Map.of();
 
     Overview(Connection connection) {
         this.connection = connection;
@@ -146,7 +147,11 @@ final class Overview {
     /** A poll that counts no replica only because it is in the ISR, like an agent's before a stop. Call it only on a new overview. */
     Map<String, Object> probe(long contract, Set<Integer> stopping) throws Exception {
         Admin admin = connection.admin();
-        probe = new ReplicaProbe(admin, Set.copyOf(Looks.numbers(connection.brokers())));
+        Set<Integer> listed = Set.copyOf(Looks.numbers(connection.brokers()));
+        RollMarks asked = new RollMarks(admin, listed);
+        probe = new ReplicaProbe(admin, listed);
+        // Before the partitions, so that a new process never comes with the ISR of the former one.
+        marks = asked.read(probe.unresponsive());
         readPartitions(admin);
         if (probe.findStalls(admin, stopping, partitions)) readPartitions(admin);
         probe.unresponsive().stream().filter(alive::remove).forEach(late::add);
@@ -308,6 +313,7 @@ final class Overview {
             if (own.areCordoned()) node.put("drained", true);
             if (!own.failed().isEmpty()) node.put("failedDisks", own.failed());
             node.put("host", broker.host());
+            if (marks.containsKey(broker.id())) node.put("mark", marks.get(broker.id()));
             diskReport.add(node, broker.id(), own, contract);
         }
         return nodes;

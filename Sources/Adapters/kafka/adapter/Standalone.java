@@ -22,7 +22,8 @@ import org.apache.kafka.common.errors.RetriableException;
  * <p>Apart from a poll, each step answers with `refusals`, which end the command, and with `notes` for the operator.
  */
 final class Standalone {
-    private static final String TAKEN_OVER = "another Muster command has taken over this cluster";
+    static final String TAKEN = "another Muster command is changing this cluster";
+    static final String TAKEN_OVER = "another Muster command has taken over this cluster";
     private static final String AGENT_ADVICE =
         ": run the command without --bootstrap-server. If they have stopped, 'muster inspect' shows how to remove their throttles";
     private static final int MOST_NOTES = 3, MOST_ATTEMPTS = 20, PROPAGATION_MILLISECONDS = 100, READ_SECONDS = 30;
@@ -32,6 +33,7 @@ final class Standalone {
     private final Lease lease;
     private final ClusterThrottles throttles;
     private final CordonRenewal renewal;
+    private final RollSteps roll;
     private final List<String> refusals = new ArrayList<>(), notes = new ArrayList<>();
     /** Whether the user may change configs, and whether nothing else prevents throttles. */
     private boolean mayWrite, mayThrottle;
@@ -48,6 +50,7 @@ final class Standalone {
         lease = new Lease(connection);
         throttles = new ClusterThrottles(overview);
         renewal = new CordonRenewal(connection);
+        roll = new RollSteps(connection, lease);
     }
 
     Map<String, Object> answer(Map<String, Object> request) throws Exception {
@@ -76,6 +79,10 @@ final class Standalone {
             case "uncordon": uncordon(Json.asList(request.get("nodes")), (Map<?, ?>) request.getOrDefault("directories", Map.of())); break;
             case "leave": leave(); break;
             case "release": release(); break;
+            case "roll": refusals.addAll(roll.claim()); break;
+            case "mark": refusals.addAll(roll.mark(Json.asList(request.get("nodes")), (String) request.get("mark"))); break;
+            case "elect": roll.elect(Json.objects(request.get("partitions"))); break;
+            case "unroll": roll.end(new Request(request).contract); break;
             default: throw new IllegalArgumentException("this version does not support the step");
         }
         return answer;
@@ -143,7 +150,7 @@ final class Standalone {
     private boolean claim() throws InterruptedException {
         try {
             Lease.Claim claim = lease.claim();
-            if (claim == Lease.Claim.TAKEN) refusals.add("another Muster command is changing this cluster");
+            if (claim == Lease.Claim.TAKEN) refusals.add(TAKEN);
             mayWrite |= claim != Lease.Claim.TAKEN;
             return claim == Lease.Claim.ABANDONED;
         } catch (IOException | ExecutionException | TimeoutException problem) {

@@ -9,6 +9,10 @@ package struct ClusterPoll: Sendable {
         package var isDrained: Bool
         /// The rack that it had, if it is down and the others still know that.
         package var lastRack: String?
+        /// The host that it advertises.
+        package var host: String?
+        /// Nil unless it has just responded to a probe.
+        package var mark: RollMark?
 
         package init(name: String, rules: BrokerRules?, isDrained: Bool, lastRack: String? = nil) {
             (self.name, self.rules, self.isDrained, self.lastRack) = (name, rules, isDrained, lastRack)

@@ -7,16 +7,20 @@ package struct PolledStop {
     private let running: [String]
     /// Those that run, and those whose racks Kafka still knows.
     private let brokers: [String]
+    /// Those that a roll is restarting. They count as stopped already.
+    private let rolled: [String]
     /// The brokers and controllers that Kafka names anywhere, sorted.
     package let nodes: [String]
 
-    package init(_ poll: ClusterPoll) {
+    /// - Parameter countsRolls: false for a roll itself, which has no rival and removes the marks of a killed one.
+    package init(_ poll: ClusterPoll, countsRolls: Bool = true) {
         (look, running) = (poll.look, poll.brokers.filter { $0.rules != nil }.map(\.name))
         brokers = poll.brokers.map(\.name)
+        rolled = poll.brokers.filter { countsRolls && $0.mark == .stopping }.map(\.name)
         nodes = Self.distinct(running + look.namedNodes)
     }
 
-    private static func distinct(_ names: [String]) -> [String] {
+    static func distinct(_ names: [String]) -> [String] {
         var seen: Set<String> = []
         return names.filter { seen.insert($0).inserted }.sorted { ($0.count, $0) < ($1.count, $1) }
     }
@@ -30,9 +34,10 @@ package struct PolledStop {
         var answer: StopAnswer = StopAnswer()
         answer.accepted = terms.accepted
         let isDown: Bool = !running.contains(name)
+        let earlier: [String] = others + rolled.filter { $0 != name && !others.contains($0) }
         for group in look.groups where group.member(name) != nil {
             answer.judge(
-                look.standing(of: group), of: group.partition, stopping: name, after: others, named: others,
+                look.standing(of: group), of: group.partition, stopping: name, after: earlier, named: others,
                 isDown: isDown,
                 isVolatile: group.isVolatile == true, leads: false, member: Self.member)
         }
@@ -41,7 +46,8 @@ package struct PolledStop {
             guard let own = standing[name] else { continue }
             // A controller runs without a broker, and before its broker is listed.
             answer.judge(
-                standing.without(others), of: group.id, stopping: name, named: others, isDown: isDown && !own.isReached,
+                standing.without(earlier), of: group.id, stopping: name, named: others,
+                isDown: isDown && !own.isReached,
                 hasOtherNodes: nodes.count > 1, leads: false, member: Self.member)
         }
         // An operator who names a dedicated controller has said which of them are in the rack.
@@ -49,6 +55,11 @@ package struct PolledStop {
         answer.unplaced = terms.isRack ? look.unplacedQuorum { namesControllers || brokers.contains($0) } : nil
         answer.unseen = look.rules.unseen.first
         return answer
+    }
+
+    /// Why a roll does not restart a broker now; nil if nothing is against that.
+    package func obstacle(toRestarting name: String, _ answer: StopAnswer) -> RollObstacle? {
+        running.contains(name) && look.heading.late?.contains(name) != true ? RollObstacle(answer) : .brokerDown
     }
 
     /// How many partitions a broker leads.

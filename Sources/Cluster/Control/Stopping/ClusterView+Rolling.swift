@@ -1,7 +1,7 @@
 import SWIM
 
 extension ClusterView {
-    /// How far the node of ``roll`` is. Its turn is done only while the cluster is no worse than before the roll.
+    /// How far the nodes of ``roll`` are. Their turn is done only while the cluster is no worse than before the roll.
     ///
     /// - Complexity: O(members + replicas)
     package var rollStage: RollView.Stage? {
@@ -9,7 +9,7 @@ extension ClusterView {
         let faults = FaultCounts(self)
         guard !faults.isEmpty else { return .done }
         guard !faults.isWorse(than: roll.oldFaults) else { return .recovering }
-        return isInSync(roll.roll.node) ? .done : .recovering
+        return roll.roll.nodes.allSatisfy(isInSync) ? .done : .recovering
     }
 
     private func isInSync(_ node: String) -> Bool {

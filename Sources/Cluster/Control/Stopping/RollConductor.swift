@@ -1,19 +1,21 @@
 package import SWIM
 
-/// The operator's side of a rolling restart: whose turn it is, when its restart command may run, and when to give up.
+/// The operator's side of a rolling restart: whose turn it is, when the restart commands may run, and when to give up.
 ///
-/// All that it knows of the cluster comes with each answer, so any agent can give the next one.
+/// All that it knows of the cluster comes with each answer, so any agent can give the next one. Without agents, a
+/// ``PolledRoll`` answers.
 package struct RollConductor: Sendable {
     /// What the command does next.
     package enum Next: Hashable, Sendable {
         /// It gives ``turn`` to an agent, and calls ``noteGiven(at:)`` if that has taken it.
         case give
-        /// It starts the restart command, and calls ``noteCommandEnded(isInDoubt:at:)`` unless that fails.
+        /// It starts the restart command for each node of ``turn``. Once all have ended, it calls
+        /// ``noteCommandEnded(isInDoubt:at:)`` unless one has failed.
         case restart
         case wait
-        /// All nodes are back, or the present one after ``interrupt()``.
+        /// All nodes are back, or the present ones after ``interrupt()``.
         case end
-        /// It ends a restart command that still runs, gives ``turn`` a last time, and ends the roll.
+        /// It ends the restart commands that still run, gives ``turn`` a last time, and ends the roll.
         case fail(Failure)
     }
 
@@ -45,8 +47,12 @@ package struct RollConductor: Sendable {
     package private(set) var turn: Roll
     /// How long each phase may last.
     private let timeout: Nanoseconds
-    /// The nodes after the present one.
-    private var later: ArraySlice<String>
+    package let rounds: [RollPlan.Round]
+    /// The place of ``turn`` in ``rounds``.
+    package private(set) var round: Int = 0
+    private var roundBeganAt: Nanoseconds = 0
+    /// The first round whose commands this roll runs, and when it began.
+    private var firstWhole: (round: Int, at: Nanoseconds) = (0, 0)
     private var phase = Phase.handingOver
     private var phaseBeganAt: Nanoseconds = 0
     private var givenAt: Nanoseconds?
@@ -55,20 +61,17 @@ package struct RollConductor: Sendable {
     private var isInterrupted = false
 
     /// Nil without nodes.
-    ///
-    /// - Parameter former: the last turn of a roll of the same nodes, to go on from there.
     package init?(
-        nodes: [String], token: UInt64, accepted: [RiskFlag] = [], needsReboot: Bool = false,
-        timeout: Nanoseconds,
-        resuming former: Roll? = nil
+        _ plan: RollPlan, token: UInt64, accepted: [RiskFlag] = [], needsReboot: Bool = false, timeout: Nanoseconds
     ) {
-        self.timeout = timeout
-        later = nodes.drop { name in former.map { $0.node != name } ?? false }
-        guard let first = later.popFirst() else { return nil }
-        turn = Roll(token: token, list: Roll.list(of: nodes), node: first, accepted: accepted)
-        turn.needsReboot = needsReboot || former?.needsReboot == true
+        guard let first = plan.rounds.first else { return nil }
+        (self.timeout, rounds) = (timeout, plan.rounds)
+        turn = Roll(token: token, list: plan.list, nodes: first.nodes, accepted: accepted)
+        turn.needsReboot = needsReboot || plan.former?.needsReboot == true
         // A turn that began without the flag cannot prove a reboot, so it begins again.
-        if former?.isRestarted == true, former?.needsReboot == turn.needsReboot { noteCommandEnded(at: 0) }
+        guard let former = plan.former, former.isRestarted, former.needsReboot == turn.needsReboot else { return }
+        noteCommandEnded(at: 0)
+        firstWhole.round = 1
     }
 
     /// - Parameters:
@@ -84,8 +87,10 @@ package struct RollConductor: Sendable {
         case (.handingOver, .recovering):
             return .fail(.restartedEarly)
         case (.verifying, .done):
-            guard let node = later.popFirst() else { return .end }
-            turn.node = node
+            guard round + 1 < rounds.count else { return .end }
+            (round, roundBeganAt) = (round + 1, now)
+            if round == firstWhole.round { firstWhole.at = now }
+            turn.nodes = rounds[round].nodes
             turn.isRestarted = false
             givenAt = nil
             begin(.handingOver, at: now)
@@ -118,8 +123,23 @@ package struct RollConductor: Sendable {
         begin(.verifying(isInDoubt: isInDoubt), at: now)
     }
 
-    /// The restart command was killed. If it has worked, a resumed roll does not run it again.
-    package mutating func noteCommandKilled() { turn.isRestarted = stage == .recovering }
+    /// A restart command was killed. If it was the only one and has worked, a resumed roll does not run it again.
+    package mutating func noteCommandKilled() { turn.isRestarted = stage == .recovering && turn.nodes.count == 1 }
+
+    /// A command has failed, although others of its round have not. A resumed roll runs all of them again.
+    package mutating func noteCommandFailed() { turn.isRestarted = false }
+
+    /// The nodes whose commands have lost their connections have gone down. The others may take their time.
+    package mutating func endDoubt() {
+        if phase == .verifying(isInDoubt: true) { phase = .verifying(isInDoubt: false) }
+    }
+
+    /// How long the roll still takes, if each round is like the earlier ones; nil until there is one.
+    package func timeLeft(at now: Nanoseconds) -> Nanoseconds? {
+        guard round > firstWhole.round else { return nil }
+        let usual = (roundBeganAt - firstWhole.at) / Nanoseconds(round - firstWhole.round)
+        return usual * Nanoseconds(rounds.count - round) - min(usual, now - roundBeganAt)
+    }
 
     private mutating func begin(_ next: Phase, at now: Nanoseconds) {
         phase = next

@@ -5,6 +5,8 @@ import SWIM
 package enum RollObstacle: Hashable, Sendable {
     /// No agent is there to judge the stop, and to verify the restart.
     case agentMissing
+    /// Without agents, only a broker that responds can prove its restart.
+    case brokerDown
     /// These groups lack a replica, and would lose another one.
     case weakens([PartitionID], [WatchedGroup.ID])
     /// Muster lacks a voter, and would lose its majority.
@@ -18,9 +20,16 @@ package enum RollObstacle: Hashable, Sendable {
     ///
     /// - Complexity: O(members + replicas)
     package init?(toRestarting node: String, _ answer: StopAnswer, in view: ClusterView) {
-        if !view.members.contains(where: { $0.member.name == node && $0.member.state.isPresent }) {
-            self = .agentMissing
-        } else if !answer.weakened.isEmpty || !answer.endangered.isEmpty || !answer.endangeredWatched.isEmpty {
+        let isPresent = view.members.contains { $0.member.name == node && $0.member.state.isPresent }
+        guard let obstacle = isPresent ? RollObstacle(answer) : .agentMissing, !ClusterHealth(view).isGreen else {
+            return nil
+        }
+        self = obstacle
+    }
+
+    /// Nil if the restart makes nothing worse.
+    init?(_ answer: StopAnswer) {
+        if !answer.weakened.isEmpty || !answer.endangered.isEmpty || !answer.endangeredWatched.isEmpty {
             self = .weakens(answer.weakened.isEmpty ? answer.endangered : answer.weakened, answer.endangeredWatched)
         } else if answer.isLastVoter {
             self = .lastVoter
@@ -33,7 +42,6 @@ package enum RollObstacle: Hashable, Sendable {
         } else {
             return nil
         }
-        if ClusterHealth(view).isGreen { return nil }
     }
 }
 

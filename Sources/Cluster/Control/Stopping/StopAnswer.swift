@@ -21,6 +21,12 @@ package struct StopAnswer: Hashable, Sendable {
     var weakened: [PartitionID] = []
     /// Whether Muster lacks a voter, and needs this one for its majority.
     var isLastVoter = false
+    /// Whether Muster's voters lose their majority, because other voters stop at the same time.
+    var isVoterTooMany: Bool = false
+    /// The partitions that also have a replica on a node that the operator stops at the same time.
+    var shared: [PartitionID] = []
+    /// The watched groups that cannot do without this node and such a node.
+    var sharedWatched: [WatchedGroup.ID] = []
     /// The same as ``led``, ``endangered``, ``unprotected`` and ``stalled`` for the groups that Muster only watches.
     package var ledWatched: [WatchedGroup.ID] = []
     package var endangeredWatched: [WatchedGroup.ID] = []
@@ -34,7 +40,7 @@ package struct StopAnswer: Hashable, Sendable {
     package var earlier: [MemberID] = []
     /// The members that stop at the same time, and without which groups stall.
     package private(set) var stalling: [MemberID] = []
-    /// A member that stops earlier, whatever it holds; nil if there is none.
+    /// A member that stops earlier and that the operator has not named, whatever it holds; nil if there is none.
     package var first: MemberID?
     /// Whether the node has not had enough time to hear what others hold, and which of them are about to stop.
     package var isEarly = false
@@ -122,6 +128,7 @@ package struct StopAnswer: Hashable, Sendable {
         named: [Node] = [], isDown: Bool, isVolatile: Bool, leads: Bool, member: (Node) -> MemberID
     ) {
         if standing.isUnderReplicated, standing[node] == .inSync { weakened.append(partition) }
+        if named.contains(where: { standing[$0] != nil }) { shared.append(partition) }
         if standing.without([node]).inSync == 0 { onlyCopies.append(partition) }
         let harm = standing.without(others).harm(ofStopping: node, with: named, isDown: isDown, isVolatile: isVolatile)
         var staying: Int { standing.without(others + [node]).inSync }
@@ -142,6 +149,7 @@ package struct StopAnswer: Hashable, Sendable {
         let isVital: Bool = group.kind == WatchedGroup.quorum && hasOtherNodes
         let harm = standing.harm(ofStopping: name, with: named, isDown: isDown, isVital: isVital)
         note(harm, leads: leads, of: group)
+        if harm != .none, named.contains(where: { standing[$0] != nil }) { sharedWatched.append(group) }
         if case .stalls = harm { noteStalling(named.filter { standing[$0] != nil }.compactMap(member)) }
     }
 

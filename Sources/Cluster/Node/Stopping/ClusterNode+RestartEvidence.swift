@@ -6,7 +6,7 @@ extension ClusterNode {
     /// The record of this node's last turn.
     var ownRestart: RestartRecord? { orders.directives[.restart(membership.localMember.name)]?.restart }
 
-    /// The records of the other nodes that have had their turn in a roll.
+    /// The records of the other nodes that have had their turn in a roll, or share the present one.
     func earlierRestarts(of token: UInt64) -> [RestartRecord] {
         let name = membership.localMember.name
         return orders.directives.records.compactMap(\.restart).filter { $0.token == token && $0.node != name }
@@ -24,7 +24,8 @@ extension ClusterNode {
 
     /// Records how the node and the cluster are before the restart.
     mutating func beginRestartRecord(for roll: Roll, at now: Instant) {
-        var record = RestartRecord(node: roll.node, token: roll.token, bootEpoch: bootEpoch, run: brokerRun)
+        var record = RestartRecord(
+            node: membership.localMember.name, token: roll.token, bootEpoch: bootEpoch, run: brokerRun)
         if roll.needsReboot { record.hostBoot = host.boot }
         record.faults = earlierRestarts(of: roll.token).reduce(FaultCounts(view(at: now))) {
             $0.common(with: $1.faults)

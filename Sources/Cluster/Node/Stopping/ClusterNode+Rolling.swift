@@ -31,7 +31,7 @@ extension ClusterNode {
         guard !isSilent else { return }
         let present = orders.directives.presentRoll(at: now)
         if let present { improveEvidence(during: present, at: now) }
-        guard let roll = present, roll.node == membership.localMember.name else {
+        guard let roll = present, roll.nodes.contains(membership.localMember.name) else {
             guard rollTurn.take() != nil else { return }
             endStopRequest(at: now)
             return describeItself(at: now) { $0.rolling = nil }
@@ -74,8 +74,9 @@ extension ClusterNode {
     private mutating func judgeStop(_ turn: inout RollTurn, of roll: Roll, at now: Instant) {
         let isAwaited = turn.state == nil && turn.clearSince != nil
         guard isAwaited || turn.judgedAt.map({ now - $0 >= RollTurn.interval }) ?? true else { return }
+        let peers = roll.nodes.compactMap { membership.presentMember(named: $0) }.filter { $0 != local }
         let answer = stopAnswer(
-            for: local, terms: StopTerms(accepted: roll.accepted), askedAt: turn.clearSince, at: now)
+            for: local, with: peers, terms: StopTerms(accepted: roll.accepted), askedAt: turn.clearSince, at: now)
         let isClear = turn.newAgentSince == nil && allows(roll, answer)
         turn.judgedAt = now
         turn.clearSince = isClear ? turn.clearSince ?? now : nil
@@ -89,7 +90,9 @@ extension ClusterNode {
         guard !roll.needsReboot || host.boot != nil else { return false }
         guard answer.isClear, answer.missingFlags.isEmpty else { return false }
         guard !answer.worsensFault else { return false }
-        // Whatever the groups allow, a roll takes one node at a time. So no further agent may be missing.
+        // Replicas may have moved since the rounds were planned.
+        guard answer.conflict == nil else { return false }
+        // Whatever the groups allow, a roll takes one round at a time. So no further agent may be missing.
         let missing = missing.count { id in membership.member(id).map { $0.state != .alive } ?? false }
         return answer.first == nil && earlierRestarts(of: roll.token).allSatisfy { missing <= $0.faults.missingMembers }
     }
@@ -98,7 +101,7 @@ extension ClusterNode {
     private mutating func verifyRestart(_ turn: inout RollTurn, of roll: Roll, at now: Instant) -> Bool {
         guard roll.isRestarted || ownRestart?.token == roll.token else { return false }
         // Without a record the turn was begun by an agent whose state is lost.
-        var record = ownRestart ?? RestartRecord(node: roll.node, token: roll.token, bootEpoch: .max)
+        var record = ownRestart ?? RestartRecord(node: membership.localMember.name, token: roll.token, bootEpoch: .max)
         if roll.needsReboot, record.hostBoot == nil { return false }
         guard !record.evidence.showsRestart else { return true }
         record.evidence = evidence(since: record)

@@ -39,10 +39,12 @@ extension ClusterNode {
             isBrokerDown: evidence.standing(of: id).state == .down && (polledBroker?.allowsAbsence(of: id) ?? true),
             isDeadBrokerUnknown: isDeadBrokerUnknown(at: now), now: now)
         var answer = StopAnswer()
-        (answer.keepsLeaders, answer.first, answer.accepted) = (act == .never, stop.earlier.first, terms.accepted)
+        (answer.keepsLeaders, answer.accepted) = (act == .never, terms.accepted)
+        answer.first = earlier.first { !others.contains($0) }
         answer.isCoordinated = coordinationView(at: now).coordinator != nil
         answer.seesOthers = membership.presentCount > 1 || polledBroker != nil
         answer.isLastVoter = isLastVoter(id)
+        answer.isVoterTooMany = isVoterTooMany(id, after: others)
         let judged = judgePartitions(stop, into: &answer)
         judgeWatchedGroups(stop, into: &answer)
         if let request {
@@ -88,6 +90,7 @@ extension ClusterNode {
                     // The group was deleted, or only other agents see it.
                     if look.heading.showsAll == true { continue }
                     answer.unshown += 1
+                    if stop.named.contains(where: group.voters.contains) { answer.shared.append(row.id) }
                     continue
                 }
                 let fresh = look.standing(of: seen)
@@ -206,6 +209,13 @@ extension ClusterNode {
         }
         guard let lastLeave else { return false }
         return now - lastLeave >= StopRequest.shutdownPatience
+    }
+
+    /// Whether a member and some of the others are voters, and the rest of the voters have no majority.
+    private func isVoterTooMany(_ id: MemberID, after others: [MemberID]) -> Bool {
+        let voters = election.electorate
+        let stopping = voters.count { $0.map { $0 == id || others.contains($0) } ?? false }
+        return stopping > 1 && voters.contains(id) && voters.count { $0 != nil } - stopping < voters.count.majority
     }
 
     /// Whether voters are missing, so that the others have no majority without a member.

@@ -31,6 +31,8 @@ extension DirectiveEntry {
         case disk = 21
         /// Only for members that speak version 11.
         case acceptedLoss = 22
+        /// The same.
+        case round = 23
     }
 
     /// The longest rule and text of an ending, in bytes.
@@ -108,6 +110,7 @@ extension DirectiveEntry {
         case .backfill: .backfill
         case .approval: .approval
         case .voters: .voters
+        case .roll(let roll) where roll.nodes.count > 1: .round
         case .roll(let roll): roll.needsReboot ? .rebootingRoll : .roll
         case .failback: .failback
         case .resize: .resize
@@ -170,6 +173,8 @@ extension DirectiveEntry {
             return .voters(names)
         case .roll, .rebootingRoll:
             return .roll(try Roll(from: &reader, needsReboot: kind == .rebootingRoll))
+        case .round:
+            return .roll(try Roll(roundFrom: &reader))
         case .failback:
             return .failback(try Failback(from: &reader))
         case .resize:

@@ -9,4 +9,7 @@ package enum ProtocolVersion {
 
     /// The first protocol version in which members read that a node cannot save its state, and voters save for it.
     static let saving: Int = 11
+
+    /// The first protocol version in which a turn of a roll can have several nodes.
+    static let rounds: Int = 11
 }

@@ -74,10 +74,13 @@ struct NodeChoice: ParsableArguments {
     }
 
     /// The IDs of Kafka's brokers, each once.
-    func names(among brokers: [ClusterPoll.Broker]) throws -> [String] {
+    ///
+    /// - Parameter includingStopped: whether a rack includes the brokers that are down.
+    func names(among brokers: [ClusterPoll.Broker], includingStopped: Bool = false) throws -> [String] {
         var names: [String] = node
         for rack in rack.splitAtCommas {
-            let inside: [String] = brokers.filter { $0.rules?.rack == rack }.map(\.name)
+            let inside: [String] = brokers.filter { $0.rules?.rack == rack || includingStopped && $0.lastRack == rack }
+                .map(\.name)
             guard !inside.isEmpty else { throw CommandFailure("no broker is in rack \(rack)", status: Exit.notFound) }
             names += inside
         }

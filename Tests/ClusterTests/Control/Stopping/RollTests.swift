@@ -8,8 +8,7 @@ import Testing
 @Suite struct RollTests {
     private func conductor(resuming former: Roll? = nil) throws -> RollConductor {
         try #require(
-            RollConductor(
-                nodes: ["a", "b", "c"], token: 1, accepted: [], timeout: .seconds(100), resuming: former))
+            RollConductor(RollPlan(nodes: ["a", "b", "c"], resuming: former), token: 1, timeout: .seconds(100)))
     }
 
     @Test func aConductorRestartsEachNodeOnceAndResumes() throws {
@@ -22,7 +21,8 @@ import Testing
         #expect(conductor.next(after: (conductor.turn, .mayRestart), at: 2) == .restart)
         #expect(conductor.next(after: (conductor.turn, .mayRestart), at: .seconds(11)) == .give)
         conductor.noteCommandEnded(at: .seconds(11))
-        #expect(conductor.next(after: (conductor.turn, .done), at: .seconds(12)) == .give && conductor.turn.node == "b")
+        #expect(
+            conductor.next(after: (conductor.turn, .done), at: .seconds(12)) == .give && conductor.turn.nodes == ["b"])
         conductor.noteCommandEnded(at: .seconds(13))
         #expect(try self.conductor(resuming: conductor.turn).turn == conductor.turn)
         #expect(conductor.turn.completing(["a", "c"]) == ["a", "b", "c"] && conductor.turn.completing(["a"]) == ["a"])
@@ -38,16 +38,16 @@ import Testing
         for stage in [RollView.Stage.awaitingRestart, .recovering, .awaitingRestart, .recovering] {
             #expect(conductor.next(after: (conductor.turn, stage), at: 1) == .wait)
         }
-        #expect(conductor.next(after: (conductor.turn, last), at: 2) == .end && conductor.turn.node == "a")
+        #expect(conductor.next(after: (conductor.turn, last), at: 2) == .end && conductor.turn.nodes == ["a"])
     }
 
     @Test func aTurnThatIsResumedWithARebootBeginsAgain() throws {
         var former = try conductor()
         former.noteCommandEnded(at: 0)
         let resumed = RollConductor(
-            nodes: ["a", "b", "c"], token: 2, accepted: [], needsReboot: true, timeout: .seconds(100),
-            resuming: former.turn)
-        #expect(resumed?.turn.node == "a" && resumed?.turn.isRestarted == false)
+            RollPlan(nodes: ["a", "b", "c"], resuming: former.turn), token: 2, needsReboot: true, timeout: .seconds(100)
+        )
+        #expect(resumed?.turn.nodes == ["a"] && resumed?.turn.isRestarted == false)
     }
 
     @Test func aTurnIsRepeatedToAnAgentThatHasMissedIt() throws {
@@ -97,7 +97,7 @@ import Testing
         let order = Roll.order(["a", "b", "c", "d"], last: "b")
         #expect(order == ["a", "c", "d", "b"])
         for node in order {
-            let turn = Roll(token: 1, list: Roll.list(of: order), node: node, accepted: [])
+            let turn = Roll(token: 1, list: Roll.list(of: order), nodes: [node], accepted: [])
             #expect(turn.completing(order.sorted()) == order)
             #expect(turn.completing(order.sorted().filter { $0 != node }) == order)
         }
@@ -105,7 +105,7 @@ import Testing
 
     @Test func rebootRecordsComeAfterAllThatTheLastReleaseReads() {
         let now = Instant(nanoseconds: 0)
-        var roll = Roll(token: 1, list: 2, node: "a", accepted: [])
+        var roll = Roll(token: 1, list: 2, nodes: ["a"], accepted: [])
         roll.needsReboot = true
         let contents: [DirectiveEntry.Content] = [
             .roll(roll), .restart(RestartRecord(node: "a", token: 1, bootEpoch: 7, evidence: .newBoot, hostBoot: 5)),

@@ -80,7 +80,7 @@ import org.apache.kafka.common.security.JaasConfig;
  * `process.roles.BROKER`, as its server.properties spells them; `stale.TOPIC`, as REPLICAS:ISR:COUNT, which a client's first
  * COUNT descriptions of topics show; `deaf.BROKER`, if it applies no change of its configs; `staticFollower.BROKER`, the rate for
  * followers in its server.properties; `endsMoves`, if moves between disks end just before a client's first request to change them;
- * `moveDelay`, the milliseconds that the response to such a request takes.
+ * `moveDelay`, the milliseconds that the response to such a request takes; `level.BROKER`, that of its only logger.
  */
 final class FileCluster implements Admin {
     /** Some settings, with the versions that introduced them. */
@@ -89,6 +89,8 @@ final class FileCluster implements Admin {
         Map.of(
             "metadata.max.idle.interval.ms", "3.3", "telemetry.max.bytes", "3.7", "add.partitions.to.txn.retry.backoff.ms", "4.0",
             "group.streams.initial.rebalance.delay.ms", "4.2", FileThrottles.CORDON, "4.3");
+
+    private static final String LOGGER = "kafka.utils.Log4jControllerRegistration$";
 
     private final Path file = Path.of(System.getProperty("cluster"));
     private List<Integer> brokers, silent;
@@ -420,6 +422,10 @@ final class FileCluster implements Admin {
             if (!isTopic && isDenied("DescribeConfigs.cluster")) return answer.then(null, new ClusterAuthorizationException("denied"));
             if (!isTopic && !answers(resource)) return answer.then(null, new TimeoutException("no answer"));
             if (resource.name().isEmpty()) return answer.then(throttles.describeDefaults(), null);
+            if (resource.type() == ConfigResource.Type.BROKER_LOGGER) {
+                ConfigEntry level = new ConfigEntry(facts.getProperty("level." + resource.name(), "INFO"), ConfigEntry.ConfigSource.DEFAULT_CONFIG);
+                return answer.then(new Config(Map.of(LOGGER, level)), null);
+            }
             String own = facts.getProperty("minimum." + resource.name());
             if ("-".equals(own)) return answer.then(null, new TimeoutException("no answer"));
             ConfigEntry entry = new ConfigEntry(
@@ -670,13 +676,17 @@ final class FileCluster implements Admin {
         }
         return new AlterConfigsResult(each(wishes.keySet(), resource -> ask(true, () -> {
             if (!options.onlyValidates) changes += " settings";
-            if (resource.type() == ConfigResource.Type.BROKER) {
+            if (resource.type() != ConfigResource.Type.TOPIC) {
                 if (!answers(resource)) throw new TimeoutException("no answer");
                 authorize("AlterConfigs");
             } else if (isDenied("AlterConfigs." + resource.name())) {
                 throw new TopicAuthorizationException(resource.name());
             }
             if (facts.containsKey("policy")) throw new ApiException("the policy forbids it");
+            if (resource.type() == ConfigResource.Type.BROKER_LOGGER) {
+                wishes.get(resource).forEach(change -> setLevel(resource.name(), change));
+                return null;
+            }
             wishes.get(resource).forEach(change -> validate(resource, change));
             boolean isLost = options.onlyValidates || facts.containsKey("deaf." + resource.name());
             FileThrottles changed = isLost ? new FileThrottles(throttles.toString()) : throttles;
@@ -687,6 +697,12 @@ final class FileCluster implements Admin {
             if (isNew && facts.containsKey("tornCordon")) formerCordons.put(resource.name(), cordon);
             return null;
         })));
+    }
+
+    private void setLevel(String broker, AlterConfigOp change) {
+        if (!change.entry.name.equals(LOGGER)) throw new ApiException("Logger " + change.entry.name + " does not exist!");
+        String level = change.type == AlterConfigOp.OpType.SET ? change.entry.value() : "INFO";
+        factsLine = (factsLine.replaceAll("(^| )level\\." + broker + "=\\S*", "") + " level." + broker + "=" + level).trim();
     }
 
     @Override

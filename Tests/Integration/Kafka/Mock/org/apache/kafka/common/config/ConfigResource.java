@@ -3,7 +3,7 @@ package org.apache.kafka.common.config;
 /** A topic or a broker, as the owner of settings. */
 public final class ConfigResource {
     /** What has settings. */
-    public enum Type { BROKER, TOPIC }
+    public enum Type { BROKER, BROKER_LOGGER, TOPIC }
 
     private final Type type;
     private final String name;
