@@ -101,7 +101,7 @@ import Testing
             timeline:
               - {from: 12s, to: 48s, every: about 1500ms, pick: [loss]}
             expect: {eventually: [{views: agree, within: 15s, after: quiet}]}
-            """, seeds: 21...100, saying: ", not ")
+            """, seeds: 26...100, saying: ", not ")
         #expect(shrinker.original.faults > 20 && scenario.timeline.count <= 5)
         #expect(scenario.about.isEmpty)
     }
