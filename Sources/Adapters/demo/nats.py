@@ -46,6 +46,8 @@ class NATS(Broker):
         self.password = secrets.token_hex()
         self.accounts = list(dict.fromkeys(account for account, _ in self.queues))
         self.admitted: set[str] = set()
+        self.zones: dict[str, str] = {}
+        """By server. NATS then puts each replica of a stream in another one."""
 
     def pack(self, muster: Path | None) -> None:
         """The adapter is the program `muster-nats` beside the program `muster`."""
@@ -72,12 +74,13 @@ class NATS(Broker):
         # Since 2.11 JetStream begins only with all servers that are named here, and the last one comes late.
         routes = ", ".join(f'"nats://{self.hosts.address(name)}:{self.routes[name]}"' for name in self.names[:-1])
         host = self.hosts.address(name)
+        zone, unique = (f', "az:{self.zones[name]}"', ', unique_tag: "az:"') if self.zones else ("", "")
         return f"""\
 server_name: {name}
-server_tags: ["node:{name}"]
+server_tags: ["node:{name}"{zone}]
 listen: "{host}:{self.ports[name]}"
 http: "{host}:{self.monitors[name]}"
-jetstream {{ store_dir: "{self.hosts.disk(name)}" }}
+jetstream {{ store_dir: "{self.hosts.disk(name)}"{unique} }}
 cluster {{ name: demo, listen: "{host}:{self.routes[name]}", routes: [{routes}] }}
 accounts {{
   SYS {{ {user % "SYS"} }}
