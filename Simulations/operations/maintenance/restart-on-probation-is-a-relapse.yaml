@@ -5,7 +5,7 @@ format: 1
 name: restart-on-probation-is-a-relapse
 about: A restart during a probation prolongs it.
 seeds: [321]
-run: {warmup: 20s, until: 715s}
+run: {warmup: 20s, until: 3400s}
 nodes: {count: 5, racks: 3, config: {recover_after: 900s, flap_quiet: 40s}}
 voters: [n1, n2, n3]
 topics: |
@@ -26,3 +26,4 @@ expect:
   always: [no-harm]
   eventually:
     - {reports: flapping, about: n3, within: 1s, after: 690s}
+    - {leads: 1, at: n3, within: 2640s, after: 721s}
