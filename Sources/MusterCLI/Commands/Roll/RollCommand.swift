@@ -37,6 +37,7 @@ struct RollCommand: AsyncParsableCommand {
               4 a leadership transfer, your command, a restart or a recovery exceeded --timeout
               5 the first restart would make a fault worse; nothing was restarted
               7 refused
+              130 interrupted
             """)
 
     enum Grouping: String, CaseIterable, ExpressibleByArgument {

@@ -68,8 +68,8 @@ struct Rolling: Sendable {
         let stage = record?.stage.flatMap(RollView.Stage.init)
         let turn = record.flatMap(Roll.init).flatMap { turn in stage.map { (turn: turn, stage: $0) } }
         if turn?.turn == conductor.turn, let record {
-            try report.show(record, areCommandsRunning: !commands.running.isEmpty)
             try noteRestarts(in: record)
+            try report.show(record, areCommandsRunning: !commands.running.isEmpty)
         }
         switch conductor.next(after: turn, at: elapsed) {
         case .give: try await give()
