@@ -71,10 +71,8 @@ actor StandaloneRoll: RolledCluster {
         return list
     }
 
-    /// A broker that is down may be in the last round, and the others would restart without it.
     private func requireMarks(of brokers: [ClusterPoll.Broker]) throws(CommandFailure) {
-        let late = poll.look.heading.late ?? []
-        let down = brokers.filter { $0.rules == nil || late.contains($0.name) }.map { title(of: $0.name) }
+        let down = PolledRoll.down(among: brokers.map(\.name), in: poll).map(title)
         guard down.isEmpty else {
             throw CommandFailure(
                 "nothing was restarted, because these are down: \(down.joined(separator: ", ")); "

@@ -6,8 +6,7 @@ extension Engine {
     mutating func beginPolledRoll(of nodes: [String], racks: [String: String], _ options: RollOptions, fault: Int) {
         settleBrokers()
         // The lease refuses a second command.
-        guard rolls.isEmpty, standalone == nil, let poll = probe(),
-            !poll.brokers.contains(where: { $0.rules == nil && nodes.contains($0.name) })
+        guard rolls.isEmpty, standalone == nil, let poll = probe(), PolledRoll.down(among: nodes, in: poll).isEmpty
         else { return observer.evidence.add(.objections) }
         var plan = RollPlan(nodes: nodes, racks: racks, done: options.resumes ? poll.names(marked: .done) : [])
         while let question = plan.question {
@@ -29,7 +28,7 @@ extension Engine {
         let (turn, poll) = (roll.conductor.turn, probe())
         let answer = poll.flatMap { roll.polled?.follow(turn, after: $0) }
         for action in answer?.actions ?? [] { perform(action) }
-        switch roll.conductor.next(after: answer.map { (turn, $0.stage) }, at: elapsed) {
+        switch roll.conductor.next(after: answer.map { RollConductor.Shown($0.view, stage: $0.stage) }, at: elapsed) {
         case .wait: break
         case .give: roll.conductor.noteGiven(at: elapsed)
         case .restart: startCommand(of: &roll)

@@ -71,7 +71,10 @@ extension Engine {
         let elapsed = now - roll.beganAt
         if let end = roll.commandEndsAt, end <= now {
             roll.commandEndsAt = nil
-            roll.conductor.noteCommandEnded(isInDoubt: roll.options.ending == .disconnected, at: elapsed)
+            let round = roll.conductor.turn.nodes
+            roll.conductor.noteCommandsEnded(
+                failed: round.filter { $0 == roll.options.failing.map { hosts[$0].name } },
+                disconnected: roll.options.ending == .disconnected ? round : [], at: elapsed)
         }
         if roll.polled != nil { return advancePolled(&roll, at: elapsed) }
         guard let agent = agent(for: roll.options) else { return true }
@@ -94,7 +97,7 @@ extension Engine {
         case .fail:
             observer.evidence.add(.objections)
             if roll.commandEndsAt != nil { roll.conductor.noteCommandKilled() }
-            send(.roll(roll.conductor.turn), to: agent)
+            send(.roll(roll.conductor.lastTurn), to: agent)
             send(.endRoll(token: roll.conductor.turn.token, isFinished: false), to: agent)
         }
         return false
@@ -106,9 +109,9 @@ extension Engine {
         return addresses.first { hosts[$0].isUp && hosts[$0].pausedUntil <= now }
     }
 
-    private func shownTurn(at agent: Int) -> (turn: Roll, stage: RollView.Stage)? {
+    private func shownTurn(at agent: Int) -> RollConductor.Shown? {
         let view = nodes[agent].view(at: hosts[agent].clock(at: now))
-        return view.roll.flatMap { last in view.rollStage.map { (turn: last.roll, stage: $0) } }
+        return view.roll.flatMap { last in view.rollStage.map { RollConductor.Shown(last, stage: $0) } }
     }
 
     /// Returns the refusal.
@@ -130,7 +133,7 @@ extension Engine {
         }
         let round = places(of: roll.conductor.turn.nodes)
         watchCommands(for: round, of: roll)
-        for node in round { runCommand(for: node, options, fault: roll.fault) }
+        for node in round where node != options.failing { runCommand(for: node, options, fault: roll.fault) }
     }
 
     private mutating func runCommand(for node: Int, _ options: RollOptions, fault: Int) {
@@ -152,6 +155,8 @@ extension Engine {
         switch target {
         case .nothing:
             break
+        case .logging:
+            hosts[node].rollMark.mark = .unmarked
         case .broker:
             // Kafka's controlled shutdown does that. Agents must not rely on it, because their other brokers have none.
             if scenario.hasNoAgents, brokerReach(node, node) {

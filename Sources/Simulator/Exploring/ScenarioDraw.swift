@@ -155,7 +155,7 @@ package struct ScenarioDraw {
 
     /// A roll with any kind of restart command.
     private mutating func roll(of nodes: [String]) -> String {
-        let target = pick([.broker, .host] + RollOptions.Target.allCases)
+        let target = pick([.broker, .host] + RollOptions.Target.withAgents)
         let ending = pick([.atOnce] + RollOptions.Ending.allCases)
         return
             "for: 40s, roll: {nodes: [\(nodes.joined(separator: ", "))], restarts: \(target.rawValue), ends: \(ending.rawValue), "

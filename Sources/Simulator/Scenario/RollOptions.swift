@@ -1,12 +1,17 @@
 /// How an operator runs `muster roll`, and what its restart command does. Times are nanoseconds.
 struct RollOptions: Hashable, Sendable {
     /// What the command restarts.
-    enum Target: String, CaseIterable {
+    enum Target: String {
         case broker
         case agent
         /// The agent stops before its broker, and starts before it.
         case host
         case nothing
+        /// The broker reloads its logging configuration, which erases the mark of a roll without agents.
+        case logging
+
+        static let withAgents: [Target] = [.broker, .agent, .host, .nothing]
+        static let withoutAgents: [Target] = [.broker, .nothing, .logging]
 
         /// The broker or the agent, by its word.
         static func process(_ word: String) -> Target? { [.broker, .agent].first { $0.rawValue == word } }
@@ -37,6 +42,8 @@ struct RollOptions: Hashable, Sendable {
     var needsReboot = false
     /// `--by rack`
     var isByRack: Bool = false
+    /// The node whose command fails, and restarts nothing.
+    var failing: Int?
     /// The only agent that is asked; nil: any that is up.
     var through: Int?
 }

@@ -99,12 +99,14 @@ extension ScenarioParser {
     func roll(_ value: ScenarioNode) throws(ScenarioError) -> Fault.Action {
         let reader = try MappingReader(
             value, name: "roll",
-            allowed: ["nodes", "by", "down", "accept_stalls", "restarts", "ends", "after", "timeout", "resume"]
+            allowed: [
+                "nodes", "by", "down", "accept_stalls", "restarts", "ends", "after", "timeout", "resume", "fails",
+            ]
                 + (scenario.hasNoAgents ? [] : ["through", "first", "scheduled", "reboot"]), file: file)
         var roll = RollOptions()
         roll.isByRack = try reader.value("by", "rack") { $0 == "rack" ? true : nil } ?? false
-        let targets: [RollOptions.Target] = scenario.hasNoAgents ? [.broker, .nothing] : RollOptions.Target.allCases
-        let choices = scenario.hasNoAgents ? "broker or nothing" : "broker, agent, host or nothing"
+        let targets = scenario.hasNoAgents ? RollOptions.Target.withoutAgents : RollOptions.Target.withAgents
+        let choices = scenario.hasNoAgents ? "broker, nothing or logging" : "broker, agent, host or nothing"
         roll.target =
             try reader.value("restarts", choices) { word in targets.first { $0.rawValue == word } } ?? roll.target
         roll.ending =
@@ -117,6 +119,7 @@ extension ScenarioParser {
         roll.first = try reader.value("first", "broker or agent", RollOptions.Target.process) ?? roll.first
         roll.isScheduled = try reader.flag("scheduled") ?? false
         roll.needsReboot = try reader.flag("reboot") ?? false
+        roll.failing = try reader["fails"].map { node throws(ScenarioError) in try single(node, name: "fails") }
         roll.through = try through(reader)
         return .roll(try selector(try reader.required("nodes"), name: "roll", allowing: [.picked]), roll)
     }

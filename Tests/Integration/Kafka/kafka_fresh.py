@@ -2,6 +2,7 @@
 import time
 from concurrent.futures import ThreadPoolExecutor
 
+from kafka_disks import LEASE
 from kafka_stand_in import ORDERS, Adapter, Cluster, Partition, expect
 
 
@@ -80,6 +81,19 @@ def distrusts_stale_brokers(cluster: Cluster, adapter: Adapter) -> None:
     expect("one that it has forgotten", poll(), (None, None))
 
 
+def sees_a_roll_without_agents(cluster: Cluster, adapter: Adapter) -> None:
+    """a fresh poll is in doubt while a roll without agents has marked a broker and holds the lease"""
+    def doubts() -> list[bool]:
+        return ["when broker 2 stops" in text for text in adapter.rules(fresh=True).get("unseen", [])]
+
+    with cluster.change():
+        cluster.levels = {"level.2": "FATAL"}
+    expect("the doubts without the lease", doubts(), [])
+    with cluster.change():
+        cluster.throttles = {"lease": LEASE}
+    expect("the doubts with it", doubts(), [True])
+
+
 def uses_no_cached_sizes(cluster: Cluster, adapter: Adapter) -> None:
     """a fresh poll has the current sizes, or none"""
     adapter.rules()
@@ -109,4 +123,5 @@ def uses_no_cached_answers(cluster: Cluster, adapter: Adapter) -> None:
 
 
 TESTS = [
-    finds_hung_brokers, finds_stalled_followers, sees_the_isr_shrink, distrusts_stale_brokers, uses_no_cached_sizes, uses_no_cached_answers]
+    finds_hung_brokers, finds_stalled_followers, sees_the_isr_shrink, distrusts_stale_brokers, sees_a_roll_without_agents,
+    uses_no_cached_sizes, uses_no_cached_answers]

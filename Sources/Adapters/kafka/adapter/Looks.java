@@ -134,6 +134,7 @@ final class Looks {
         if (request.isFresh) {
             doubt = silentSince == null ? probe.excludeStale(admin, rules.controllers(), alive)
                 : Optional.of("the running reassignments, which Kafka did not report in time");
+            if (doubt.isEmpty()) doubt = RollMarks.runningRound(admin, alive);
         }
 
         Map<String, Object> answer = Json.object("node", Integer.toString(own), "batch", BATCH);

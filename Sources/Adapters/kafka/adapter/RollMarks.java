@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
@@ -23,15 +24,23 @@ import org.apache.kafka.common.config.ConfigResource;
  * as the process. A mark is such a level, of a logger that every broker has and that logs only at the start.
  */
 final class RollMarks {
-    private static final String LOGGER = "kafka.utils.Log4jControllerRegistration$", UNMARKED = "unmarked";
+    private static final String LOGGER = "kafka.utils.Log4jControllerRegistration$", UNMARKED = "unmarked", STOPPING = "stopping";
     /** A broker that runs with one of these levels has no known mark. */
-    private static final Map<String, String> LEVELS = Map.of("stopping", "FATAL", "done", "TRACE");
+    private static final Map<String, String> LEVELS = Map.of(STOPPING, "FATAL", "done", "TRACE");
 
     private final Map<ConfigResource, KafkaFuture<Config>> answers;
 
     /** Asks some brokers for their marks. */
     RollMarks(Admin admin, Collection<Integer> brokers) {
         answers = new HashMap<>(admin.describeConfigs(brokers.stream().map(RollMarks::loggers).collect(Collectors.toList())).values());
+    }
+
+    /** What an agent cannot see while such a roll is about to stop some of these brokers; empty if it is not. */
+    static Optional<String> runningRound(Admin admin, Set<Integer> brokers) throws InterruptedException {
+        if (!Lease.exists(admin)) return Optional.empty();
+        return new RollMarks(admin, brokers).read(Set.of()).entrySet().stream().filter(mark -> mark.getValue().equals(STOPPING))
+            .map(Map.Entry::getKey).min(Integer::compare)
+            .map(broker -> "when broker " + broker + " stops for 'muster roll --bootstrap-server' (resume that roll if it was killed)");
     }
 
     /** The marks of the brokers that respond in time. It does not wait for the `silent` ones. */

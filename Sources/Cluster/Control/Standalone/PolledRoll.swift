@@ -17,6 +17,7 @@ package enum RollMark: String, Codable, Sendable {
 ///     another mark                           handing-over       mark it as stopping
 ///     stopping, and the round can stop       may-restart
 ///     stopping, after the command            awaiting-restart
+///     no mark, and no sign of an absence     as with stopping   mark it as stopping again
 ///     no response, or a replica behind       recovering
 ///     no mark, and a leader elsewhere        returning          elect its preferred leaders
 ///     no mark                                returning          mark it as done
@@ -41,6 +42,8 @@ package struct PolledRoll: Sendable {
     private var oldLaggards: [String]
     /// The last round whose restart was allowed.
     private var allowed: [String] = []
+    /// Its brokers that have shown no sign of an absence since, each with the partitions that it led.
+    private var undisturbed: [(name: String, led: Set<PartitionID>)] = []
 
     /// - Parameter poll: a probe from before the roll.
     package init(after poll: ClusterPoll) {
@@ -52,6 +55,14 @@ package struct PolledRoll: Sendable {
     package static func brokers(in poll: ClusterPoll) -> [String] {
         let running = poll.brokers.filter { $0.rules != nil }.map(\.name)
         return PolledStop.distinct(running + poll.look.groups.flatMap { $0.members.map(\.name) })
+    }
+
+    /// Those of some brokers that are down. A roll does not begin then, because the others would restart without them.
+    package static func down(among names: [String], in poll: ClusterPoll) -> [String] {
+        let late = poll.look.heading.late ?? []
+        return names.filter { name in
+            late.contains(name) || !poll.brokers.contains { $0.name == name && $0.rules != nil }
+        }
     }
 
     /// The node that leads the metadata quorum.
@@ -79,9 +90,15 @@ package struct PolledRoll: Sendable {
     package mutating func follow(_ turn: Roll, after poll: ClusterPoll) -> Answer {
         guard hasAllowed(turn) else { return prepare(turn, after: poll) }
         let laggards = Self.laggards(in: poll, expecting: running)
+        undisturbed.removeAll { name, led in
+            laggards.contains(name) || poll.mark(of: name) == nil
+                || poll.look.groups.contains { $0.leader != name && led.contains($0.partition) }
+        }
+        // A broker also loses its mark if it reloads its logging configuration.
+        let reloaded = undisturbed.map(\.name).filter { poll.mark(of: $0) == .unmarked }
         var (elections, recovered): ([PartitionID], [String]) = ([], [])
         let nodes = turn.nodes.map { name in
-            let mark = poll.brokers.first { $0.name == name }?.mark
+            let mark = reloaded.contains(name) ? .stopping : poll.mark(of: name)
             if mark == .stopping {
                 return RollView.Node(name: name, stage: turn.isRestarted ? .awaitingRestart : .mayRestart)
             }
@@ -98,8 +115,8 @@ package struct PolledRoll: Sendable {
         let isWorse = !laggards.allSatisfy(oldLaggards.contains)
         return Answer(
             view: view, stage: view.stage == .done && isWorse ? .recovering : view.stage,
-            actions: (elections.isEmpty ? [] : [.elect(elections)])
-                + (recovered.isEmpty ? [] : [.mark(recovered, .done)]))
+            actions: (elections.isEmpty ? [] : [.elect(elections)]) + Self.marking(recovered, .done)
+                + Self.marking(reloaded, .stopping))
     }
 
     /// The marks come first, so that no other stop gets a yes between the last probe and the commands.
@@ -110,11 +127,18 @@ package struct PolledRoll: Sendable {
         if unmarked.isEmpty, newLaggards(in: poll).isEmpty, Self.allows(turn, PolledStop(poll, countsRolls: false)) {
             (stage, allowed) = (.mayRestart, turn.nodes)
             oldLaggards = Self.laggards(in: poll, expecting: running)
+            undisturbed = allowed.map { name in
+                (name, Set(poll.look.groups.filter { $0.leader == name }.map(\.partition)))
+            }
         }
         let due = unmarked.filter { name in poll.brokers.contains { $0.name == name && $0.rules != nil } }
         return Answer(
             view: RollView(roll: turn, nodes: turn.nodes.map { RollView.Node(name: $0, stage: stage) }), stage: stage,
-            actions: due.isEmpty ? [] : [.mark(due, .stopping)])
+            actions: Self.marking(due, .stopping))
+    }
+
+    private static func marking(_ names: [String], _ mark: RollMark) -> [Action] {
+        names.isEmpty ? [] : [.mark(names, mark)]
     }
 
     private static func allows(_ turn: Roll, _ stop: PolledStop) -> Bool {
@@ -127,16 +151,17 @@ package struct PolledRoll: Sendable {
 
     /// The nodes that are down, or that a group lacks. No group lacks a replica that a reassignment is adding.
     private static func laggards(in poll: ClusterPoll, expecting running: [String]) -> [String] {
-        let late = poll.look.heading.late ?? []
-        let down = running.filter { name in !poll.brokers.contains { $0.name == name && $0.rules != nil } }
+        let down = (poll.look.heading.late ?? []) + down(among: running, in: poll)
         let weak = poll.look.groups.filter { group in
             group.becomes == nil || group.members.count { $0.lag == 0 } < group.wants
         }
         let members = weak.flatMap(\.members) + poll.look.watched.flatMap(\.members)
-        return PolledStop.distinct(late + down + members.filter { $0.lag != 0 }.map(\.name))
+        return PolledStop.distinct(down + members.filter { $0.lag != 0 }.map(\.name))
     }
 }
 
 extension ClusterPoll {
     package func names(marked mark: RollMark) -> [String] { brokers.filter { $0.mark == mark }.map(\.name) }
+
+    fileprivate func mark(of name: String) -> RollMark? { brokers.first { $0.name == name }?.mark }
 }

@@ -10,12 +10,12 @@ package struct RollConductor: Sendable {
         /// It gives ``turn`` to an agent, and calls ``noteGiven(at:)`` if that has taken it.
         case give
         /// It starts the restart command for each node of ``turn``. Once all have ended, it calls
-        /// ``noteCommandEnded(isInDoubt:at:)`` unless one has failed.
+        /// ``noteCommandsEnded(failed:disconnected:at:)``.
         case restart
         case wait
         /// All nodes are back, or the present ones after ``interrupt()``.
         case end
-        /// It ends the restart commands that still run, gives ``turn`` a last time, and ends the roll.
+        /// It ends the restart commands that still run, gives ``lastTurn``, and ends the roll.
         case fail(Failure)
     }
 
@@ -24,17 +24,38 @@ package struct RollConductor: Sendable {
         /// Something else has restarted the node, so the command's restart could not be told from that one.
         case restartedEarly
         case commandHangs
-        /// The command has lost its connection, and the broker runs as before.
+        /// A command has failed. The other nodes of its round have gone down.
         case commandFailed
+        /// The command has lost its connection, and the broker runs as before.
+        case disconnected
         /// The command has succeeded, and the broker runs as before.
         case notRestarted
         case notBack
     }
 
+    /// A turn, as an agent shows it.
+    package struct Shown: Sendable {
+        package let turn: Roll
+        let stage: RollView.Stage
+        /// The nodes that run as before, although their commands have ended.
+        let awaited: [String]
+
+        /// - Parameter stages: by node, in the order of ``Roll/nodes``.
+        package init(_ turn: Roll, stage: RollView.Stage, stages: [RollView.Stage?]) {
+            (self.turn, self.stage) = (turn, stage)
+            awaited = zip(turn.nodes, stages).filter { $1 == .awaitingRestart }.map(\.0)
+        }
+
+        package init(_ view: RollView, stage: RollView.Stage) {
+            self.init(view.roll, stage: stage, stages: view.nodes.map(\.stage))
+        }
+    }
+
     private enum Phase: Equatable {
         case handingOver
         case running
-        case verifying(isInDoubt: Bool)
+        /// With the nodes whose commands have failed, and those whose commands have lost their connections.
+        case verifying(failed: [String], disconnected: [String])
     }
 
     /// Two renewals may fail before a turn lapses.
@@ -70,15 +91,17 @@ package struct RollConductor: Sendable {
         turn.needsReboot = needsReboot || plan.former?.needsReboot == true
         // A turn that began without the flag cannot prove a reboot, so it begins again.
         guard let former = plan.former, former.isRestarted, former.needsReboot == turn.needsReboot else { return }
-        noteCommandEnded(at: 0)
+        noteCommandsEnded(at: 0)
         firstWhole.round = 1
     }
 
     /// - Parameters:
-    ///   - shown: the turn that an agent shows, and its stage; nil if no agent answers.
+    ///   - shown: nil if no agent answers.
     ///   - now: the time since the command began.
-    package mutating func next(after shown: (turn: Roll, stage: RollView.Stage)?, at now: Nanoseconds) -> Next {
-        stage = shown?.turn == turn ? shown?.stage : nil
+    package mutating func next(after shown: Shown?, at now: Nanoseconds) -> Next {
+        let own = shown?.turn == turn ? shown : nil
+        stage = own?.stage
+        if hasFailedRoundEnded(awaiting: own?.awaited, at: now) { return .fail(.commandFailed) }
         if isInterrupted, !isRestarting { return .end }
         switch (phase, stage) {
         case (.handingOver, .mayRestart):
@@ -98,7 +121,7 @@ package struct RollConductor: Sendable {
         default:
             break
         }
-        if let failure = failure(at: now) {
+        if let failure = failure(awaiting: own?.awaited ?? [], at: now) {
             // A resumed roll has to run the command again.
             if stage == .awaitingRestart { turn.isRestarted = false }
             return .fail(failure)
@@ -116,22 +139,23 @@ package struct RollConductor: Sendable {
 
     package mutating func noteGiven(at now: Nanoseconds) { givenAt = now }
 
-    /// - Parameter isInDoubt: whether the command has lost its connection, as it does if the host reboots.
-    package mutating func noteCommandEnded(isInDoubt: Bool = false, at now: Nanoseconds) {
+    /// - Parameters:
+    ///   - failed: the nodes whose commands have failed.
+    ///   - disconnected: those whose commands have lost their connections, as they do if the host reboots.
+    package mutating func noteCommandsEnded(failed: [String] = [], disconnected: [String] = [], at now: Nanoseconds) {
         turn.isRestarted = true
         givenAt = nil
-        begin(.verifying(isInDoubt: isInDoubt), at: now)
+        begin(.verifying(failed: failed, disconnected: disconnected), at: now)
     }
 
     /// A restart command was killed. If it was the only one and has worked, a resumed roll does not run it again.
     package mutating func noteCommandKilled() { turn.isRestarted = stage == .recovering && turn.nodes.count == 1 }
 
-    /// A command has failed, although others of its round have not. A resumed roll runs all of them again.
-    package mutating func noteCommandFailed() { turn.isRestarted = false }
-
-    /// The nodes whose commands have lost their connections have gone down. The others may take their time.
-    package mutating func endDoubt() {
-        if phase == .verifying(isInDoubt: true) { phase = .verifying(isInDoubt: false) }
+    /// What the command gives last if the roll ends early. After a failed command, a resumed roll restarts the whole round.
+    package var lastTurn: Roll {
+        var last = turn
+        if case .verifying(let failed, _) = phase, !failed.isEmpty { last.isRestarted = false }
+        return last
     }
 
     /// How long the roll still takes, if each round is like the earlier ones; nil until there is one.
@@ -146,10 +170,20 @@ package struct RollConductor: Sendable {
         phaseBeganAt = now
     }
 
-    private func failure(at now: Nanoseconds) -> Failure? {
+    /// A command may return before its node goes down. So a round with a failed command keeps its turn until the other nodes have.
+    ///
+    /// - Parameter awaited: nil if no agent shows the turn.
+    private func hasFailedRoundEnded(awaiting awaited: [String]?, at now: Nanoseconds) -> Bool {
+        guard case .verifying(let failed, _) = phase, !failed.isEmpty else { return false }
+        return (awaited ?? turn.nodes).allSatisfy(failed.contains) || now - phaseBeganAt >= timeout
+    }
+
+    private func failure(awaiting awaited: [String], at now: Nanoseconds) -> Failure? {
         let waited = now - phaseBeganAt
-        if phase == .verifying(isInDoubt: true), stage == .awaitingRestart, waited >= min(timeout, Self.shutdownTime) {
-            return .commandFailed
+        if case .verifying(_, let disconnected) = phase, disconnected.contains(where: awaited.contains),
+            waited >= min(timeout, Self.shutdownTime)
+        {
+            return .disconnected
         }
         guard waited >= timeout else { return nil }
         switch phase {

@@ -141,14 +141,15 @@ struct RollReport: Sendable {
             case .cannotStop: "\(titles(of: nodes(of: turn, at: .handingOver))) cannot stop after \(limit)\(why)"
             case .restartedEarly: "\(titles(of: nodes(of: turn, at: .recovering))) restarted before its command was run"
             case .commandHangs: "the command for \(titles(of: running)) timed out after \(limit) and was killed"
-            case .commandFailed: "the restart of \(unchanged) failed: \(RestartCommands.disconnected)"
+            case .commandFailed: "a restart command has failed"
+            case .disconnected: "the restart of \(unchanged) failed: \(RestartCommands.disconnected)"
             case .notRestarted:
                 "\(unchanged) did not restart within \(limit) of its command; if a reboot is still scheduled there, cancel it"
             case .notBack:
                 "\(titles(of: behind)) \(behind.count == 1 ? "has" : "have") not recovered after \(limit)\(why)"
             }
-        return CommandFailure(
-            text, status: [.restartedEarly, .commandFailed].contains(failure) ? Exit.failure : Exit.timedOut)
+        let isLate = ![.restartedEarly, .commandFailed, .disconnected].contains(failure)
+        return CommandFailure(text, status: isLate ? Exit.timedOut : Exit.failure)
     }
 
     func showStop(at turn: Roll) {

@@ -16,8 +16,8 @@ struct Rolling: Sendable {
     private var hasGiven = false
     /// The first command of this round that has failed. The other nodes still restart.
     private var failure: CommandFailure?
-    /// The nodes of this round whose commands have succeeded, and those whose commands have lost their connections.
-    private var succeeded: [String] = []
+    /// The nodes of this round whose commands have failed, and those whose commands have lost their connections.
+    private var failed: [String] = []
     private var disconnected: [String] = []
 
     /// - Parameter limit: the conductor's timeout, for messages.
@@ -62,16 +62,17 @@ struct Rolling: Sendable {
 
     /// Asks the cluster, and does what is due. Returns false once all nodes are back.
     private mutating func advance() async throws -> Bool {
-        try noteEndedCommands()
+        noteEndedCommands()
         try report.showRound(of: conductor, at: elapsed)
         let record = try await cluster.shownTurn()
         let stage = record?.stage.flatMap(RollView.Stage.init)
-        let turn = record.flatMap(Roll.init).flatMap { turn in stage.map { (turn: turn, stage: $0) } }
-        if turn?.turn == conductor.turn, let record {
-            try noteRestarts(in: record)
-            try report.show(record, areCommandsRunning: !commands.running.isEmpty)
+        var shown: RollConductor.Shown?
+        if let record, let stage, let turn = Roll(record) {
+            let stages = record.allNodes.map { $0.stage.flatMap(RollView.Stage.init) }
+            shown = RollConductor.Shown(turn, stage: stage, stages: stages)
+            if turn == conductor.turn { try report.show(record, areCommandsRunning: !commands.running.isEmpty) }
         }
-        switch conductor.next(after: turn, at: elapsed) {
+        switch conductor.next(after: shown, at: elapsed) {
         case .give: try await give()
         case .restart: try startCommands()
         case .wait: break
@@ -140,9 +141,7 @@ struct Rolling: Sendable {
     }
 
     private func endEarly() async {
-        var conductor = conductor
-        if failure != nil { conductor.noteCommandFailed() }
-        let turn = conductor.turn
+        let turn = conductor.lastTurn
         if hasGiven { await insist { try await cluster.give(turn) } }
         await insist { try await cluster.end(turn, isFinished: false) }
         if hasGiven { report.showStop(at: turn) }
@@ -151,45 +150,37 @@ struct Rolling: Sendable {
     // MARK: - The operator's command
 
     private mutating func startCommands() throws {
-        (succeeded, disconnected) = ([], [])
+        (failed, disconnected) = ([], [])
         for node in conductor.turn.nodes {
             report.showCommand(commands[node], for: node)
             do {
                 try commands.start(for: node)
             } catch {
                 let cause = CommandFailure("the restart of \(cluster.title(of: node)) failed: \(error)")
-                failure = cause
+                (failure, failed) = (cause, conductor.turn.nodes.filter { !commands.running.contains($0) })
                 throw cause
             }
         }
     }
 
-    private mutating func noteEndedCommands() throws(CommandFailure) {
+    private mutating func noteEndedCommands() {
         let ended = commands.takeEnded()
         for (node, cause) in ended {
             let title = cluster.title(of: node)
             switch cause {
             case nil:
-                succeeded.append(node)
+                break
             case RestartCommands.disconnected?:
                 Terminal.say("\(title): the command exited with 255, as ssh does if the host reboots")
                 disconnected.append(node)
             case let cause?:
                 if conductor.turn.nodes.count > 1 { Terminal.say("\(title): the command failed: \(cause)") }
+                failed.append(node)
                 failure = failure ?? CommandFailure("the restart of \(title) failed: \(cause)")
             }
         }
         guard !ended.isEmpty, commands.running.isEmpty else { return }
-        if let failure, (succeeded + disconnected).isEmpty { throw failure }
-        conductor.noteCommandEnded(isInDoubt: !disconnected.isEmpty, at: elapsed)
-    }
-
-    /// A command may return before its node goes down. So a round that has failed keeps its turn until the other nodes have.
-    private mutating func noteRestarts(in record: RollRecord) throws(CommandFailure) {
-        guard record.restarted else { return }
-        let awaited = record.allNodes.filter { $0.stage == RollView.Stage.awaitingRestart.rawValue }.map(\.name)
-        if !succeeded.isEmpty, !disconnected.contains(where: awaited.contains) { conductor.endDoubt() }
-        if let failure, !(succeeded + disconnected).contains(where: awaited.contains) { throw failure }
+        conductor.noteCommandsEnded(failed: failed, disconnected: disconnected, at: elapsed)
     }
 
     private mutating func killCommands() {

@@ -64,8 +64,8 @@ import Testing
     @Test func theTimeLeftFollowsTheEarlierRounds() throws {
         var conductor = try #require(RollConductor(plan(), token: 1, timeout: .seconds(100)))
         #expect(conductor.timeLeft(at: .seconds(5)) == nil)
-        conductor.noteCommandEnded(at: .seconds(10))
-        #expect(conductor.next(after: (conductor.turn, .done), at: .seconds(40)) == .give)
+        conductor.noteCommandsEnded(at: .seconds(10))
+        #expect(conductor.next(after: conductor.turn.shown(.done), at: .seconds(40)) == .give)
         #expect(
             [40, 50, 500].map { conductor.timeLeft(at: .seconds($0)) } == [.seconds(80), .seconds(70), .seconds(40)])
     }

@@ -4,6 +4,13 @@ import Testing
 
 @testable import Cluster
 
+extension Roll {
+    /// This turn, with all nodes at one stage, or with `stages`.
+    func shown(_ stage: RollView.Stage, _ stages: [RollView.Stage]? = nil) -> RollConductor.Shown {
+        RollConductor.Shown(self, stage: stage, stages: stages ?? nodes.map { _ in stage })
+    }
+}
+
 /// The conductor, formats and refusals of a rolling restart. The scenarios `roll-…` test its course.
 @Suite struct RollTests {
     private func conductor(resuming former: Roll? = nil) throws -> RollConductor {
@@ -17,13 +24,14 @@ import Testing
         conductor.noteGiven(at: 0)
         var rival = conductor.turn
         rival.token = 2
-        #expect(conductor.next(after: (rival, .mayRestart), at: 1) == .wait)
-        #expect(conductor.next(after: (conductor.turn, .mayRestart), at: 2) == .restart)
-        #expect(conductor.next(after: (conductor.turn, .mayRestart), at: .seconds(11)) == .give)
-        conductor.noteCommandEnded(at: .seconds(11))
+        #expect(conductor.next(after: rival.shown(.mayRestart), at: 1) == .wait)
+        #expect(conductor.next(after: conductor.turn.shown(.mayRestart), at: 2) == .restart)
+        #expect(conductor.next(after: conductor.turn.shown(.mayRestart), at: .seconds(11)) == .give)
+        conductor.noteCommandsEnded(at: .seconds(11))
         #expect(
-            conductor.next(after: (conductor.turn, .done), at: .seconds(12)) == .give && conductor.turn.nodes == ["b"])
-        conductor.noteCommandEnded(at: .seconds(13))
+            conductor.next(after: conductor.turn.shown(.done), at: .seconds(12)) == .give
+                && conductor.turn.nodes == ["b"])
+        conductor.noteCommandsEnded(at: .seconds(13))
         #expect(try self.conductor(resuming: conductor.turn).turn == conductor.turn)
         #expect(conductor.turn.completing(["a", "c"]) == ["a", "b", "c"] && conductor.turn.completing(["a"]) == ["a"])
     }
@@ -32,18 +40,18 @@ import Testing
     @Test(arguments: [RollView.Stage.returning, .done])
     func anInterruptedRollKeepsItsTurnUntilTheNodeIsBack(last: RollView.Stage) throws {
         var conductor = try conductor()
-        conductor.noteCommandEnded(at: 0)
+        conductor.noteCommandsEnded(at: 0)
         conductor.noteGiven(at: 0)
         conductor.interrupt()
         for stage in [RollView.Stage.awaitingRestart, .recovering, .awaitingRestart, .recovering] {
-            #expect(conductor.next(after: (conductor.turn, stage), at: 1) == .wait)
+            #expect(conductor.next(after: conductor.turn.shown(stage), at: 1) == .wait)
         }
-        #expect(conductor.next(after: (conductor.turn, last), at: 2) == .end && conductor.turn.nodes == ["a"])
+        #expect(conductor.next(after: conductor.turn.shown(last), at: 2) == .end && conductor.turn.nodes == ["a"])
     }
 
     @Test func aTurnThatIsResumedWithARebootBeginsAgain() throws {
         var former = try conductor()
-        former.noteCommandEnded(at: 0)
+        former.noteCommandsEnded(at: 0)
         let resumed = RollConductor(
             RollPlan(nodes: ["a", "b", "c"], resuming: former.turn), token: 2, needsReboot: true, timeout: .seconds(100)
         )
@@ -53,23 +61,46 @@ import Testing
     @Test func aTurnIsRepeatedToAnAgentThatHasMissedIt() throws {
         var conductor = try conductor()
         let former = conductor.turn
-        conductor.noteCommandEnded(at: 0)
+        conductor.noteCommandsEnded(at: 0)
         conductor.noteGiven(at: 0)
-        #expect(conductor.next(after: (conductor.turn, .recovering), at: .seconds(3)) == .wait)
-        #expect(conductor.next(after: (former, .mayRestart), at: .seconds(3)) == .give)
+        #expect(conductor.next(after: conductor.turn.shown(.recovering), at: .seconds(3)) == .wait)
+        #expect(conductor.next(after: former.shown(.mayRestart), at: .seconds(3)) == .give)
     }
 
     @Test func aLostConnectionIsAFailureOnlyIfTheBrokerStaysUp() throws {
         var conductor = try conductor()
-        conductor.noteCommandEnded(isInDoubt: true, at: 0)
-        #expect(conductor.next(after: (conductor.turn, .recovering), at: .seconds(70)) == .give)
-        #expect(conductor.next(after: (conductor.turn, .awaitingRestart), at: .seconds(70)) == .fail(.commandFailed))
+        conductor.noteCommandsEnded(disconnected: ["a"], at: 0)
+        #expect(conductor.next(after: conductor.turn.shown(.recovering), at: .seconds(70)) == .give)
+        #expect(conductor.next(after: conductor.turn.shown(.awaitingRestart), at: .seconds(70)) == .fail(.disconnected))
         #expect(!conductor.turn.isRestarted)
+    }
+
+    private func rack() throws -> RollConductor {
+        var plan = RollPlan(nodes: ["a", "b"], racks: ["a": "x", "b": "x"])
+        while plan.question != nil { plan.answer(conflict: nil) }
+        return try #require(RollConductor(plan, token: 1, timeout: .seconds(100)))
+    }
+
+    @Test func aFailedRoundKeepsItsTurnUntilTheOtherNodesAreDown() throws {
+        var conductor = try rack()
+        conductor.noteCommandsEnded(failed: ["a"], at: 0)
+        #expect(conductor.next(after: nil, at: 0) == .give)
+        #expect(conductor.next(after: conductor.turn.shown(.awaitingRestart), at: 1) == .give)
+        let down = conductor.turn.shown(.awaitingRestart, [.awaitingRestart, .recovering])
+        #expect(conductor.next(after: down, at: 2) == .fail(.commandFailed) && !conductor.lastTurn.isRestarted)
+    }
+
+    @Test func onlyANodeWithALostConnectionHasToGoDownSoon() throws {
+        var conductor = try rack()
+        conductor.noteCommandsEnded(disconnected: ["b"], at: 0)
+        let shown = conductor.turn.shown(.awaitingRestart, [.awaitingRestart, .recovering])
+        #expect(conductor.next(after: shown, at: .seconds(70)) == .give)
+        #expect(conductor.next(after: shown, at: .seconds(100)) == .fail(.notRestarted))
     }
 
     @Test func aRestartBeforeTheCommandIsNoEvidence() throws {
         var conductor = try conductor()
-        #expect(conductor.next(after: (conductor.turn, .recovering), at: 0) == .fail(.restartedEarly))
+        #expect(conductor.next(after: conductor.turn.shown(.recovering), at: 0) == .fail(.restartedEarly))
     }
 
     @Test func restartRecordsHideNothingFromTheLastRelease() {
