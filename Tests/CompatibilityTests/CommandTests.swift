@@ -71,8 +71,10 @@ import Testing
 
     @Test func everyCommandLineIsTaken() throws {
         for line in try Recorded.lines("commands/lines.txt") {
+            // The upgrade guide's step for times without a unit.
+            let upgraded = line.replacing(/(--timeout|--wait) [\d.]+(?= |$)/) { "\($0.output.0)s" }
             #expect(throws: Never.self, "muster \(line)") {
-                _ = try MusterCommand.read(line.split(separator: " ").map(String.init))
+                _ = try MusterCommand.read(upgraded.split(separator: " ").map(String.init))
             }
         }
     }
