@@ -1,25 +1,21 @@
-# A move waits minutes for a leader whose polls are slow. It is cancelled just before that leader adds the new member.
+# A move waits a minute for a leader whose polls are slow. It is taken back just as that leader adds the new member.
 #
 # Why this exists: the leader's agent must still know that the fourth voter is Muster's own. Otherwise it stays for ever.
 format: 1
 name: cancel-meets-a-late-add
 about: A member that is added after its move was cancelled goes again.
-run: {warmup: 30s, until: 900s, quiet: 400s, ends: settled}
-nodes: {count: 4, config: {recover_after: 20s, stall_after: 20s, act: on-events, scale: 400}}
-voters: [n1, n2, n3]
+seeds: {count: 3, first: 1}
+run: {warmup: 20s, until: 240s}
+nodes: {count: 4, config: {stall_after: 10s, act: on-events}}
+voters: [n2, n3, n4]
 topics: |
-  orders/0 600MB n1 n2 n3
-  orders/1 600MB n2 n3 n4
-  orders/2 600MB n3 n4 n1
-  logs/0 1MB n1 n2 n3
-  logs/1 1MB n2 n3 n4
-  logs/2 1MB n3 n4 n1
-  logs/3 1MB n4 n1 n2
-brokers: {like: rabbitmq, bandwidth: 10MB/s, snapshots: true, idle: logs}
+  orders/0 100MB n1 n2 n3
+brokers: {foreign: true}
 links: {default: {latency: {uniform: {min: 1ms, max: 10ms}}}}
 timeline:
-- {at: 43s, for: 119s, broker-crash: n4}
-- {at: 164s, for: 215s, adapter-slow: {nodes: n2, polls: 60000ms}}
-- {at: 429330ms, direct: cancel}
-- {at: 434330ms, direct: resume}
-expect: {always: [it-ends]}
+  - {at: 24s, for: 60s, adapter-slow: {nodes: n1, polls: 14s}}
+  - {at: 30s, direct: {drain: n3}}
+  - {when: {before: add-learner}, direct: {uncordon: n3}}
+expect:
+  eventually:
+    - {partitions: replicated, within: 5s, after: 230s}

@@ -11,8 +11,11 @@ nodes:
   count: 4
   config: {recover_after: 10m, stabilize: 2s, renew: 1s}
 voters: [n1, n2, n3]
-topics:
-  - {name: orders, partitions: 8, replicas: 3, size: 100MB}
+topics: |
+  orders/0 200MB n1 n2 n3
+  orders/1 200MB n2 n3 n4
+  orders/2 200MB n3 n4 n1
+  orders/3 200MB n4 n1 n2
 brokers: {like: kafka, disk: 1200MB}
 links:
   default: {latency: {uniform: {min: 1ms, max: 10ms}}}
