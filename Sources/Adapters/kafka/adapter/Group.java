@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.PartitionReassignment;
 import org.apache.kafka.common.TopicPartition;
@@ -96,6 +97,12 @@ final class Group {
 
     /** How many replicas it has, apart from those that come or go. */
     private int factor() { return goal.size(); }
+
+    /** Whether it has a leader, is not changing, and has all its replicas in sync on some of these brokers. */
+    boolean restsOn(Set<Integer> brokers) {
+        return Looks.hasLeader(info) && !isMoving && wants == replicas.size() && brokers.containsAll(replicas)
+            && lags.stream().allMatch(Long.valueOf(0)::equals);
+    }
 
     /** Whether an earlier group of this partition, which may be null, has the same text. */
     boolean isLike(Group other) {

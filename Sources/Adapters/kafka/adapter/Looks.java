@@ -50,6 +50,7 @@ final class Looks {
     private final DiskReport diskReport;
     private final HiddenTopics hidden = new HiddenTopics();
     private final Writes writes = new Writes();
+    private final PollScope scope = new PollScope();
     private final Run run = new Run();
     private final BrokerWatch watch = new BrokerWatch();
     private final Rules rules;
@@ -62,7 +63,7 @@ final class Looks {
     /** The groups of the last look, in `ORDER`. A hash table would be slow, because partitions of numbered topics have equal hashes. */
     private List<Group> shown = List.of();
     /** The partitions, the topics and the brokers as they were read last. */
-    private Map<TopicPartition, TopicPartitionInfo> partitions = Map.of();
+    private final Map<TopicPartition, TopicPartitionInfo> partitions = new TreeMap<>(ORDER);
     private Set<String> topics = Set.of();
     private Set<Integer> alive = Set.of();
     private ReplicaProbe probe = ReplicaProbe.NONE;
@@ -97,31 +98,34 @@ final class Looks {
         Set<Integer> formerBrokers = alive;
         alive = new HashSet<>(numbers(brokers));
         // A broker that comes or goes changes partitions of all topics.
-        Set<String> asked = isKnown && !request.isFresh && alive.equals(formerBrokers) ? narrowed(request) : null;
+        boolean isRegular = isKnown && !request.isFresh && alive.equals(formerBrokers);
+        if (!isRegular) scope.reset();
+        boolean isNarrow = isRegular && request.topics != null;
         // This comes first, because the client then avoids a hung broker for the questions that any broker can answer.
         probe = request.isFresh ? new ReplicaProbe(admin, alive) : ReplicaProbe.NONE;
+        Set<String> asked = isNarrow ? narrowed(request) : listTopics(admin, request, own);
         readPartitions(admin, asked);
         // A record that was held up is also committed once the stalled follower leaves the ISR, so the ISR is read again.
         if (request.isFresh && probe.findStalls(admin, Set.of(own), partitions)) readPartitions(admin, asked);
         // The local broker is asked again, and fails the poll with the reason.
         alive.removeIf(broker -> broker != own && probe.unresponsive().contains(broker));
         disks.read(admin, own, partitions, alive, request.isFresh);
+        // A topic that was left out has got a replica here.
+        if (!isNarrow && readAlso(admin, disks.held(), asked)) disks.read(admin, own, partitions, alive, request.isFresh);
         diskReport.read(admin, Map.of(own, disks.volumes()));
         // A group must show its new directory in the very poll from which its move disappears.
-        Set<String> more = disks.volumes().layout().unsettled.stream().map(TopicPartition::topic).filter(topics::contains)
-            .collect(Collectors.toSet());
-        if (asked != null && asked.addAll(more)) readPartitions(admin, more);
-        if (asked == null) {
+        readAlso(admin, disks.volumes().layout().unsettled, asked);
+        if (!isNarrow) {
             rules.readCluster(admin, request.isFresh);
             rules.minimums().read(admin, topics, alive, request.isFresh);
             rules.minimums().versions().retain(alive, partitions.values());
         }
         // A change may be waiting for a narrow poll.
-        if (asked == null) writes.read(admin, own, partitions, disks);
+        if (!isNarrow) writes.read(admin, own, partitions, disks);
         throttles.allowance().read(Allowance.logs(admin), own, request.throttle, partitions, alive);
         // The last questions: without a controller, its broker answers nothing else on this connection until that has timed out.
         readReassignments(admin);
-        if (asked == null) rules.controllers().read(admin, silentSince == null);
+        if (!isNarrow) rules.controllers().read(admin, silentSince == null);
         if (silentSince == null) {
             Set<ThrottleSettings.Entry> copies = copies(partitions);
             throttles.standby().follow(request.unthrottles ? followed(copies, own) : Set.of(), disks, partitions);
@@ -144,7 +148,7 @@ final class Looks {
         answer.put("cancels", true);
         answer.put("relays", true);
         // A topic may have been created since the list was read.
-        if (asked == null) hiddenCount = hidden.count(admin, disks.held(), topics);
+        if (!isNarrow) hiddenCount = hidden.count(admin, disks.held(), topics);
         if (hiddenCount > 0) answer.put("hidden", hiddenCount);
         rules.add(answer, request.contract, node, disks.volumes(), hidden.names(), doubt);
         answer.put("throttles", throttles.arePossible());
@@ -162,11 +166,10 @@ final class Looks {
     }
 
     /**
-     * The topics of a narrow poll; null: all. They include those in which the local replica is behind, because the agent takes an
+     * The topics of a narrow poll. They include those in which the local replica is behind, because the agent takes an
      * unchanged `stored` for proof that it has made no progress.
      */
     private Set<String> narrowed(Request request) {
-        if (request.topics == null) return null;
         Set<String> asked = new HashSet<>(request.topics);
         for (Group group : shown) {
             if (group.stored != null) asked.add(group.partition.topic());
@@ -174,22 +177,37 @@ final class Looks {
         return asked;
     }
 
-    /** Reads the partitions of some topics again; null: of all. */
+    /** Lists the topics again, and returns those that have to be described. */
+    private Set<String> listTopics(Admin admin, Request request, int own) throws Exception {
+        topics = admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get();
+        partitions.keySet().removeIf(partition -> !topics.contains(partition.topic()));
+        Set<Integer> others = alive.stream().filter(broker -> broker != own && request.known.contains(broker.toString()))
+            .collect(Collectors.toSet());
+        Set<String> due = new HashSet<>(topics);
+        due.removeAll(scope.resting(shown, others));
+        if (moving != null) moving.keySet().stream().map(TopicPartition::topic).filter(topics::contains).forEach(due::add);
+        return due;
+    }
+
+    /** Reads the partitions of some topics again. */
     private void readPartitions(Admin admin, Set<String> asked) throws Exception {
-        if (asked == null) {
-            topics = admin.listTopics(new ListTopicsOptions().listInternal(true)).names().get();
-            partitions = partitions(admin, topics);
-            return;
-        }
         Map<TopicPartition, TopicPartitionInfo> read = partitions(admin, asked);
         partitions.keySet().removeIf(partition -> asked.contains(partition.topic()));
         partitions.putAll(read);
     }
 
+    /** Reads the topics of some partitions that are not among `asked`, and adds them there. Returns whether there were any. */
+    private boolean readAlso(Admin admin, Set<TopicPartition> needed, Set<String> asked) throws Exception {
+        Set<String> more = needed.stream().map(TopicPartition::topic).filter(topic -> topics.contains(topic) && !asked.contains(topic))
+            .collect(Collectors.toSet());
+        if (asked.addAll(more)) readPartitions(admin, more);
+        return !more.isEmpty();
+    }
+
     /**
      * Adds the groups to an answer: only those that are new, changed or gone, if the agent has the last look.
      *
-     * @param asked the topics that were read again; null: all.
+     * @param asked the topics that were read again.
      */
     private void addGroups(Map<String, Object> answer, int own, Set<String> asked, boolean isKnown) {
         Deque<Group> before = new ArrayDeque<>(shown);
@@ -198,7 +216,7 @@ final class Looks {
         partitions.forEach((partition, info) -> {
             while (!before.isEmpty() && ORDER.compare(before.peek().partition, partition) < 0) gone.add(before.remove().name());
             Group earlier = !before.isEmpty() && before.peek().partition.equals(partition) ? before.remove() : null;
-            boolean isKept = earlier != null && asked != null && !asked.contains(partition.topic());
+            boolean isKept = earlier != null && !asked.contains(partition.topic());
             Group group = isKept ? earlier : group(partition, info, earlier, own, alive);
             if (!isKept && group.isLike(earlier)) group = earlier;
             now.add(group);

@@ -1,5 +1,6 @@
 package muster.kafka;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -19,6 +20,8 @@ final class Request {
     final Long since;
     /** The only topics that Kafka has to be asked about; null: all. */
     final Set<String> topics;
+    /** The names of the brokers that have or had an agent. */
+    final Set<?> known;
 
     Request(Map<String, Object> request) {
         contract = request.get("contract") instanceof Long ? (Long) request.get("contract") : OLDEST_CONTRACT;
@@ -31,6 +34,7 @@ final class Request {
         isLast = Boolean.TRUE.equals(request.get("last")) && Boolean.TRUE.equals(request.get("unthrottle"));
         throttle = Throttle.of(request);
         since = request.get("since") instanceof Long ? (Long) request.get("since") : null;
+        known = Set.copyOf(Json.asList(request.getOrDefault("known", List.of())));
         topics = request.get("about") == null
             ? null : Json.objects(request.get("about")).stream().map(group -> Changes.partition(group).topic()).collect(Collectors.toSet());
     }
