@@ -16,9 +16,24 @@ package final class CheckpointEncoder: Encoder {
             let value = value as! [UInt8]
             bytes.append(number: UInt64(value.count))
             bytes += value
+        } else if Value.self == MemberID.self {
+            write(value as! MemberID)
+        } else if Value.self == [MemberID].self {
+            write(value as! [MemberID])
         } else {
             try value.encode(to: self)
         }
+    }
+
+    /// The same bytes as through containers, which would take most of the time of a large checkpoint.
+    private func write(_ id: MemberID) {
+        bytes.append(number: id.high)
+        bytes.append(number: id.low)
+    }
+
+    private func write(_ ids: [MemberID]) {
+        for index in 0..<4 { bytes.append(UInt8(truncatingIfNeeded: ids.count >> (8 * index))) }
+        for id in ids { write(id) }
     }
 
     func write(signed number: Int64) {
@@ -47,6 +62,12 @@ extension CheckpointEncoder {
 
         func encodeNil(forKey key: Key) { encoder.bytes.append(0) }
         func encode<Value: Encodable>(_ value: Value, forKey key: Key) throws { try encoder.write(value) }
+
+        // The most frequent types need no container of their own.
+        func encode(_ value: Bool, forKey key: Key) { encoder.bytes.append(value ? 1 : 0) }
+        func encode(_ value: String, forKey key: Key) { encoder.write(text: value) }
+        func encode(_ value: Int, forKey key: Key) { encoder.write(signed: Int64(value)) }
+        func encode(_ value: UInt64, forKey key: Key) { encoder.bytes.append(number: value) }
 
         private func encodeOptional<Value: Encodable>(_ value: Value?) throws {
             encoder.bytes.append(value == nil ? 0 : 1)
