@@ -47,7 +47,7 @@ struct Bandwidth: Codable {
         if addsReplicas { total.take(transfer.owed, lane: lane) }
         guard let source else { return }
         var rate = rates[source.id] ?? SendingRate(at: now)
-        rate.noteStart(of: transfer.owed, in: lane, isUrgent: source.isUrgent)
+        rate.noteStart(of: transfer.owed, in: lane, from: source)
         (rates[source.id], transfer.sender) = (rate, source.id)
     }
 

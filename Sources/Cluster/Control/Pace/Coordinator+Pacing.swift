@@ -51,9 +51,12 @@ extension Coordinator {
     }
 
     /// Why a copy has to wait for its sender; nil if it need not.
-    func paceWait(of goal: Goal, from source: Source) -> MoveWait? {
+    ///
+    /// - Parameter awaited: the most bytes that one of its receivers awaits from other copies.
+    func paceWait(of goal: Goal, from source: Source, awaited: UInt64) -> MoveWait? {
         let permits = bandwidth.rates[source.id]?.permitsStart(
-            in: goal.lane, isUrgent: source.isUrgent, isThrottled: source.isThrottled)
+            in: goal.lane, isUrgent: source.isUrgent, isThrottled: source.isThrottled,
+            fillsPipeline: throttles(source.id) && awaited < SendingRate.pipeline)
         return permits ?? true ? nil : .pace(source.id)
     }
 
@@ -100,7 +103,7 @@ extension Coordinator {
 
             if lacking > 0 { bandwidth.note(writes: writes(to: goal, partition, in: table), in: goal.lane) }
             var sample = samples[source.id] ?? SendingRate.Sample()
-            sample.add(lacking, lane: goal.lane, isUrgent: source.isUrgent)
+            sample.add(lacking, lane: goal.lane, from: source)
             if let speed = transfer.flow.bytesPerSecond {
                 sample.achieved = min(speed + (sample.achieved ?? 0), 1 << 62)
             }

@@ -10,6 +10,8 @@ struct SendingRate: Codable {
         /// The bytes that they lack; and those that the recoveries among them lack.
         var lacking: UInt64 = 0
         var lackingForRecovery: UInt64 = 0
+        /// The part of ``lacking`` that the broker does not throttle.
+        var unthrottled: UInt64 = 0
         /// Their bytes per second together; nil unless each one that is under way was measured.
         var achieved: UInt64?
         /// When any of them last came closer to its end; nil if none could.
@@ -17,10 +19,11 @@ struct SendingRate: Codable {
         /// Whether one of them repairs a partition that cannot tolerate another failure.
         var isUrgent = false
 
-        mutating func add(_ bytes: UInt64, lane: MoveLane, isUrgent: Bool) {
+        mutating func add(_ bytes: UInt64, lane: MoveLane, from source: Coordinator.Source) {
             lacking = min(lacking + min(bytes, 1 << 60), 1 << 62)
+            if !source.isThrottled { unthrottled = min(unthrottled + min(bytes, 1 << 60), 1 << 62) }
             if lane == .recovery { lackingForRecovery = min(lackingForRecovery + min(bytes, 1 << 60), 1 << 62) }
-            if isUrgent, bytes > 0 { self.isUrgent = true }
+            if source.isUrgent, bytes > 0 { isUrgent = true }
         }
     }
 
@@ -30,6 +33,9 @@ struct SendingRate: Codable {
     private static let least: UInt64 = 1_000_000
     /// Another copy starts once those under way would end within this many seconds.
     private static let horizon: UInt64 = 2
+    /// What a link of 100 Mbit/s carries between the end of one copy and the start of the next. With less under way, it
+    /// idles between copies, and the search takes that for its capacity.
+    static let pipeline: UInt64 = 32 << 20
     /// How long copies may come no closer to their ends before the rate is doubled.
     private static let starvation: Nanoseconds = .seconds(20)
 
@@ -68,11 +74,14 @@ struct SendingRate: Codable {
 
     /// Whether another copy may start. Few at a time keep the rounds short in which followers fetch.
     ///
-    /// - Parameter isThrottled: whether the broker keeps to the rate by itself.
-    func permitsStart(in lane: MoveLane, isUrgent: Bool, isThrottled: Bool) -> Bool {
+    /// - Parameters:
+    ///   - isThrottled: whether the broker keeps to the rate by itself.
+    ///   - fillsPipeline: whether the broker can pause its copies, and the receivers await less than ``pipeline``.
+    func permitsStart(in lane: MoveLane, isUrgent: Bool, isThrottled: Bool, fillsPipeline: Bool = false) -> Bool {
         let lacking = lane == .recovery ? sample.lackingForRecovery : sample.lacking
         if isUrgent { return lacking < 4 * Self.horizon * max(usual, search.trial ?? search.capacity) }
         guard isThrottled || budget.hasRoom(in: lane) else { return false }
+        if fillsPipeline, !isReduced, lacking < Self.pipeline { return true }
         // A rate that is only being tried may be far too high, and the first one most of all.
         return switch search.trial {
         case nil: lacking < Self.horizon * usual
@@ -81,9 +90,9 @@ struct SendingRate: Codable {
         }
     }
 
-    mutating func noteStart(of bytes: UInt64, in lane: MoveLane, isUrgent: Bool) {
-        sample.add(bytes, lane: lane, isUrgent: isUrgent)
-        if !isUrgent { budget.take(bytes, lane: lane) }
+    mutating func noteStart(of bytes: UInt64, in lane: MoveLane, from source: Coordinator.Source) {
+        sample.add(bytes, lane: lane, from: source)
+        if !source.isUrgent, !source.isThrottled { budget.take(bytes, lane: lane) }
     }
 
     /// A copy is complete. If it was too quick to be measured, the link can carry more.
@@ -119,7 +128,7 @@ struct SendingRate: Codable {
         guard let achieved = sample.achieved, search.note(achieved, reduced: reduced, at: now) == .ended else { return }
         // What has been charged before is part of this.
         budget = ByteBudget(rate: usual, at: now)
-        budget.take(sample.lacking, lane: .other)
+        budget.take(sample.unthrottled, lane: .other)
     }
 
     private mutating func noteIdleness(at now: Instant) {

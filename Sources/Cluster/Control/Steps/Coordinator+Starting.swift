@@ -40,6 +40,8 @@ extension Coordinator {
         let polledQuotas: Quotas?
         let leaderless: Set<PartitionID>
         let isRecovering: Bool
+        /// The bytes that each receiver awaits. Never iterated.
+        var awaited: [MemberID: UInt64] = [:]
     }
 
     private func usage(in table: ReplicaTable, waiting: [Int]) -> Usage {
@@ -65,6 +67,7 @@ extension Coordinator {
         usage.budgets.take(
             goal.scopes(source: partition?.group.leader, roster: situation.roster), lane: goal.lane,
             bytes: usage.budgets.copiesInBursts ? awaited : goal.move.bytes)
+        for id in goal.receivers { usage.awaited[id] = usage.awaited[id, default: 0].addingSaturating(awaited) }
         usage.quotas?.take(goal.partition, bytes: partition?.bytes ?? 0, on: goal.move.add)
     }
 
@@ -154,7 +157,10 @@ extension Coordinator {
         // A goal that ends a needless copy takes over its bandwidth.
         let endsCopy =
             partition?.progress.contains { $0.state == .advancing && !goal.change.target.contains($0.member) } == true
-        if !endsCopy, let source = source(of: goal, partition), let wait = paceWait(of: goal, from: source) {
+        let awaited = goal.receivers.map { usage.awaited[$0] ?? 0 }.max() ?? 0
+        if !endsCopy, let source = source(of: goal, partition),
+            let wait = paceWait(of: goal, from: source, awaited: awaited)
+        {
             return wait
         }
         let limit = usage.quotas?.exceeded(by: goal.partition, bytes: partition?.bytes ?? 0, on: goal.move.add)
