@@ -19,7 +19,7 @@ struct MusterBench: AsyncParsableCommand {
 
     /// A part of the report.
     enum Section: String, CaseIterable, ExpressibleByArgument {
-        case core, packets, planner, load, simulator, agent, interface, detection, brokers, size
+        case core, packets, planner, load, simulator, agent, interface, detection, brokers, jobs, size
     }
 
     @Flag(help: "Print one JSON document instead of tables.")
@@ -33,8 +33,8 @@ struct MusterBench: AsyncParsableCommand {
 
     @Argument(
         help: """
-            The sections to run: core, packets, planner, load, simulator, agent, interface, detection, brokers, size. \
-            All of them if none is named.
+            The sections to run: core, packets, planner, load, simulator, agent, interface, detection, brokers, jobs, \
+            size. All of them if none is named.
             """)
     var sections: [Section] = []
 
@@ -62,6 +62,7 @@ struct MusterBench: AsyncParsableCommand {
                 case .interface: try await InterfaceBenchmark.run(against: against)
                 case .detection: try await DetectionBenchmark.run(against: against)
                 case .brokers: try BrokerCostBenchmark.run()
+                case .jobs: try KafkaJobsBenchmark.run()
                 case .size: try SizeBenchmark.run(against: against)
                 }
             if !json { print(table.text) }

@@ -36,7 +36,7 @@ class KafkaTools(Tools):
 
     def groups(self) -> dict[Key, View]:
         """A follower knows as much as the leader, so one broker need not be asked."""
-        reports = self.broker.reports(self.broker.names[:-1])
+        reports = self.broker.reports([name for name in self.broker.names if name in self.broker.children][:-1])
         return {key: view for report in reports.values() for key, view in report.views.items() if view.leader}
 
     def settings(self) -> dict[str, str]:

@@ -1,12 +1,14 @@
-"""The topic that check-pace drains, an application that writes to it, and what that application suffers."""
+"""Data for a drain, an application that writes meanwhile, and what that application suffers."""
 import itertools
 import threading
 import time
+from collections.abc import Iterable
 from dataclasses import dataclass, field
 
 from confluent_kafka import KafkaError, Message, Producer
 from confluent_kafka.admin import AdminClient, NewTopic
 
+from broker import Key
 from children import Failure
 from kafka import Kafka
 
@@ -15,24 +17,31 @@ DRAINED = 4
 # Every order of three of the four brokers: an even placement, which gives Muster nothing to balance.
 PLACEMENT = [list(replicas) for replicas in itertools.permutations(range(1, len(NODES) + 1), 3)]
 BYTES = 700_000_000
-MESSAGES_PER_SECOND = 40
+MESSAGES_PER_SECOND, MESSAGE_BYTES = 40, 1000
+BULK = bytes(100_000)
 
 
-def fill(kafka: Kafka, topic: str, count: int) -> None:
-    """Creates the topic, and spreads ``BYTES`` over so many partitions of the broker that is to be drained."""
+def fill(kafka: Kafka, topic: str, count: int) -> list[Key]:
+    """Creates the topic, and spreads ``BYTES`` over so many partitions of the broker that is to be drained. Returns all partitions."""
     admin = AdminClient(kafka.settings(*NODES))
     wish = NewTopic(topic, len(PLACEMENT), replica_assignment=PLACEMENT, config={"min.insync.replicas": "2"})
     admin.create_topics([wish])[topic].result(60)
-    large = [number for number, replicas in enumerate(PLACEMENT) if DRAINED in replicas][:count]
+    keys = [(topic, str(number)) for number in range(len(PLACEMENT))]
+    large = [key for key, replicas in zip(keys, PLACEMENT, strict=True) if DRAINED in replicas][:count]
+    write_bulk(kafka, itertools.islice(itertools.cycle(large), BYTES // len(BULK)))
+    return keys
+
+
+def write_bulk(kafka: Kafka, keys: Iterable[Key]) -> None:
+    """Writes ``BULK`` to each of some partitions."""
     errors: list[KafkaError | None] = []
-    producer = Producer(kafka.settings(*NODES) | {"enable.idempotence": True, "batch.size": 110_000})
-    body = bytes(100_000)
-    for partition in itertools.islice(itertools.cycle(large), BYTES // len(body)):
-        producer.produce(topic, body, partition=partition, on_delivery=lambda error, _: errors.append(error))
+    producer = Producer(kafka.settings(*kafka.children) | {"enable.idempotence": True, "batch.size": 110_000})
+    for topic, index in keys:
+        producer.produce(topic, BULK, partition=int(index), on_delivery=lambda error, _: errors.append(error))
         while len(producer) > 500:
             producer.poll(0.05)
     if producer.flush(300) or any(errors):
-        raise Failure(f"{topic} cannot be filled: {next(filter(None, errors), 'no answer')}")
+        raise Failure(f"the topics cannot be filled: {next(filter(None, errors), 'no answer')}")
 
 
 @dataclass
@@ -42,7 +51,7 @@ class Harm:
     delays: list[float] = field(default_factory=list)
     """The seconds until each acknowledgement."""
     failed: int = 0
-    fallen: set[tuple[int, int]] = field(default_factory=set)
+    fallen: set[tuple[Key, int]] = field(default_factory=set)
     """The partitions and brokers of the replicas that fell out of sync."""
 
     def percentile(self, percent: int) -> float:
@@ -52,12 +61,12 @@ class Harm:
 class Application:
     """Writes to all partitions in turn with acks=all, without waiting for the answers, and watches which replicas are in sync."""
 
-    def __init__(self, kafka: Kafka, topic: str) -> None:
-        self.topic = topic
+    def __init__(self, kafka: Kafka, keys: list[Key]) -> None:
+        self.keys = keys
         self.harm = Harm()
         """A write counts for the time in which it was sent."""
-        self.producer = Producer(kafka.settings(*NODES) | {"acks": "all", "linger.ms": 0, "message.timeout.ms": 120_000})
-        self.admin = AdminClient(kafka.settings(*NODES))
+        self.producer = Producer(kafka.settings(*kafka.children) | {"acks": "all", "linger.ms": 0, "message.timeout.ms": 120_000})
+        self.admin = AdminClient(kafka.settings(*kafka.children))
         self.ends = threading.Event()
         self.threads = [threading.Thread(target=work, daemon=True) for work in (self.write, self.watch)]
         for thread in self.threads:
@@ -84,7 +93,8 @@ class Application:
                 else:
                     harm.delays.append(message.latency())
 
-            self.producer.produce(self.topic, bytes(1000), partition=number * 7 % len(PLACEMENT), on_delivery=note)
+            topic, index = self.keys[number * 7 % len(self.keys)]
+            self.producer.produce(topic, bytes(MESSAGE_BYTES), partition=int(index), on_delivery=note)
             while (pause := began + number / MESSAGES_PER_SECOND - time.monotonic()) > 0:
                 self.producer.poll(max(pause, 0.001))
             if self.ends.is_set():
@@ -92,9 +102,10 @@ class Application:
 
     def watch(self) -> None:
         """The brokers answer in turn, and may know different states. A replica counts once it has been in sync for five looks."""
-        streaks: dict[tuple[int, int], int] = {}
+        streaks: dict[tuple[Key, int], int] = {}
         while not self.ends.wait(0.5):
-            partitions = self.admin.list_topics(self.topic, timeout=120).topics[self.topic].partitions.values()
-            in_sync = {(each.id, broker): broker in each.isrs for each in partitions for broker in each.replicas}
+            topics = self.admin.list_topics(timeout=120).topics
+            partitions = {key: topics[key[0]].partitions[int(key[1])] for key in self.keys}
+            in_sync = {(key, broker): broker in each.isrs for key, each in partitions.items() for broker in each.replicas}
             self.harm.fallen |= {replica for replica, holds in in_sync.items() if not holds and streaks.get(replica, 0) >= 5}
             streaks = {replica: streaks.get(replica, 0) + 1 for replica, holds in in_sync.items() if holds}

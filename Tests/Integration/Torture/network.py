@@ -74,6 +74,12 @@ class Network(Hosts):
                 f"tc qdisc replace dev {name} root pfifo limit 10000",
                 f"tc -n {name} qdisc replace dev eth0 root {f'tbf {LINK}' if is_limited else 'pfifo limit 10000'}")
 
+    def limit_both(self, is_limited: bool) -> None:
+        """Limits what each node sends and what it receives, or nothing."""
+        self.limit_output(is_limited)
+        for name in self.names if is_limited else []:
+            self.shape(name, None)
+
     def shape(self, name: str, rate: int | None) -> None:
         """Limits what a node receives to so many bytes a second, or to the usual rate."""
         run(f"tc qdisc replace dev {name} root tbf {f'rate {rate}bps burst 32k latency 50ms' if rate else LINK}")
