@@ -22,13 +22,14 @@ enum Exit {
 
     /// The cluster refuses the request. The message names the rule.
     static let refused: Int32 = 7
-    /// The status for refusals in `muster plan`, which has statuses of its own.
-    static let planRefused: Int32 = 4
-    /// A plan has moves left.
-    static let planUnfinished: Int32 = 2
 
-    /// The status of wrong usage. In `muster plan` it is 1, because 2 means there that there are moves to make.
-    private static var usageStatus: Int32 { CommandLine.arguments.dropFirst().first == "plan" ? failure : usage }
+    /// The status of a refusal with this rule.
+    static func refusal(by rule: String) -> Int32 { rule == "unknown-node" ? notFound : refused }
+
+    /// The status of wrong usage. It is 1 for a plan from a file, because 2 means there that there are moves to make.
+    private static var usageStatus: Int32 {
+        PlanCommand.readsFile(Array(CommandLine.arguments.dropFirst())) ? failure : usage
+    }
 
     /// Ends the process with the message and the status that an error calls for.
     static func end(with error: any Error) -> Never {
@@ -58,14 +59,17 @@ enum Exit {
             let code = MusterCommand.exitCode(for: error)
             if code == .success { MusterCommand.exit(withError: error) }
             let misplaced = code == .validationFailure ? BootstrapAdvice.aboutMisplacedOption(arguments) : nil
-            if let suggestion = Suggestion.about(arguments) ?? misplaced {
-                Terminal.say("muster: \(suggestion)")
-            } else {
-                Terminal.say(
-                    code == .validationFailure ? MusterCommand.fullMessage(for: error) : "muster: \(error)")
-            }
+            let own = code == .validationFailure ? usageMessage(for: error, arguments) : "\(error)"
+            Terminal.say("muster: \(Suggestion.about(arguments) ?? misplaced ?? own)")
         }
         exit(status)
+    }
+
+    /// The parser's complaint, in the form of all other errors.
+    private static func usageMessage(for error: any Error, _ arguments: [String]) -> String {
+        let text = MusterCommand.message(for: error)
+        let path = ["muster"] + MusterCommand.subcommands(namedBy: arguments).map { $0._commandName }
+        return "\(text)\n  see '\(path.joined(separator: " ")) --help'"
     }
 
     private static func status(for error: any Error) -> Int32 {

@@ -31,11 +31,11 @@ struct MusterCommand: AsyncParsableCommand {
               2 invalid option or configuration
               3 not found
               4 timed out
-              5 unhealthy
+              5 unhealthy, unsafe to stop, or not at rest
               6 'muster agent' exited because another process uses its identity
               7 refused
 
-            'muster plan' has its own exit statuses; see 'muster plan --help'.
+            Plans from a file have exit statuses of their own; see 'muster plan --help'.
             """,
         version: MusterVersion.current,
         groupedSubcommands: [

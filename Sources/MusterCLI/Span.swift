@@ -32,10 +32,5 @@ struct Span: ExpressibleByArgument, Hashable, CustomStringConvertible {
         self.nanoseconds = nanoseconds
     }
 
-    /// Reads the value of `--timeout`, where a number without a unit is seconds.
-    static func timeout(_ text: String) throws -> Span {
-        try PlainNumber.read(Double(text) == nil ? text : text + "s")
-    }
-
     static var allValueStrings: [String] { [] }
 }

@@ -30,7 +30,7 @@ enum WaitSyntax {
         let place = wait.range.lowerBound
         // A time without its unit must not become a node and an endless wait.
         guard words[place] == "--wait", wait.value.flatMap({ Double($0) }) == nil else { return [words] }
-        if let timeout = Occurrence(of: "--timeout", in: options)?.value, let limit = try? Span.timeout(timeout) {
+        if let timeout = Occurrence(of: "--timeout", in: options)?.value, let limit = Span(argument: timeout) {
             translated[place] = "--wait=\(limit)"
         } else if self == .option {
             translated[place] = "--wait=\(Span.longest)"
@@ -38,6 +38,16 @@ enum WaitSyntax {
             translated.remove(at: place)
         }
         return wait.value?.first?.isNumber == true ? [words, translated] : [translated, words]
+    }
+
+    /// The words without a number that follows a ``flag``, and what to write instead of that number; nil if there is none.
+    func omittingBareTime(from words: [String]) -> (words: [String], advice: String)? {
+        guard self == .flag, let wait = Occurrence(of: "--wait", in: words.prefix { $0 != "--" }),
+            let advice = wait.value.flatMap(PlainNumber.unitAdvice)
+        else { return nil }
+        var rest = words
+        rest.replaceSubrange(wait.range, with: ["--wait"])
+        return (rest, "--wait: \(advice); if that is a node, put it before --wait")
     }
 
     /// An option, and what may be its value.
@@ -73,7 +83,15 @@ extension ParsableCommand {
     /// Parses the words after this command's name.
     static func read(_ words: [String]) throws -> any ParsableCommand {
         let command: any ParsableCommand.Type = subcommands(namedBy: words).last ?? Self.self
-        let readings = (command as? any WaitingCommand.Type)?.waitSyntax.readings(of: words) ?? [words]
+        let syntax = (command as? any WaitingCommand.Type)?.waitSyntax
+        // `drain 3 --wait 30` must not drain broker 30. In `drain --wait 3`, the number can only be the node.
+        if let (rest, advice) = syntax?.omittingBareTime(from: words), (try? parseAsRoot(rest)) != nil {
+            throw ValidationError(advice)
+        }
+        if command == PlanCommand.self, let query = PlanCommand.impliedQuery(Array(words.drop { $0 == "plan" })) {
+            return query
+        }
+        let readings = syntax?.readings(of: words) ?? [words]
         do {
             return try parseAsRoot(readings[0])
         } catch {

@@ -87,7 +87,7 @@ import Testing
 
             var forms = command["wait"] == nil ? [] : ["--wait", "--wait 2h", "--wait=2h"]
             let wait = command["wait"] == nil ? "" : "--wait "
-            if command["timeout"] != nil { forms.append(wait + "--timeout 30") }
+            if command["timeout"] != nil { forms.append(wait + "--timeout 30s") }
             var times: [String] = []
             for option in command.arguments ?? [] {
                 #expect(!["seconds", "duration"].contains(option.valueName), "\(name)")
@@ -112,7 +112,7 @@ import Testing
         let drain = try read("drain n4,n5 n6 \(form)", as: DrainCommand.self)
         #expect(drain.waiting.wait && drain.waiting.limit == limit && drain.choice.node == ["n4", "n5", "n6"])
         #expect(try read("health \(form)", as: HealthCommand.self).wait == limit)
-        #expect(try read("leave \(form)", as: LeaveCommand.self).wait.span == limit)
+        #expect(try read("leave \(form)", as: LeaveCommand.self).wait == limit)
         #expect(try read("topics set t --replicas 2 \(form)", as: TopicsCommand.Set.self).limit == limit)
     }
 
@@ -135,12 +135,10 @@ import Testing
     }
 
     @Test func releasedFormsKeepTheirMeaning() throws {
-        #expect(try read("drain --wait 3 4", as: DrainCommand.self).choice.node == ["3", "4"])
+        #expect(try read("drain --wait 3", as: DrainCommand.self).choice.node == ["3"])
         #expect(try read("drain --wait 1d", as: DrainCommand.self).choice.node == ["1d"])
         #expect(try read("replace 1c --wait 1d", as: ReplaceCommand.self).successor == "1d")
-        #expect(try read("leave --wait 0 --timeout 5", as: LeaveCommand.self).wait == .seconds(0))
-        #expect(try read("health --wait 5m --timeout 2", as: HealthCommand.self).wait?.seconds == 300)
-        #expect(try read("topics set t --replicas 2 --wait --timeout 9", as: TopicsCommand.Set.self).limit == nil)
+        #expect(try read("health --wait 5m --timeout 2s", as: HealthCommand.self).wait?.seconds == 300)
         #expect(try read("sidecar stop -- hook --wait", as: SidecarCommand.Stop.self).command == ["hook", "--wait"])
     }
 
@@ -151,6 +149,23 @@ import Testing
     ])
     func wrongFormsAreRefused(line: String) {
         #expect(throws: (any Error).self) { try read(line) }
+    }
+
+    @Test(arguments: [
+        "drain n2 --wait 30", "drain --wait=30 n2", "leave --wait 30", "topics set t --replicas 2 --wait 30",
+        "topics set t --replicas 2 --wait --timeout 30", "members --timeout 30", "plan wait --timeout 30",
+    ])
+    func aTimeNeedsItsUnit(line: String) throws {
+        let error = try #require(#expect(throws: (any Error).self) { try read(line) })
+        #expect(MusterCommand.message(for: error).contains("a time needs its unit, such as 30s"))
+    }
+
+    @Test func planShowsThePlanUnlessItGetsAFile() throws {
+        #expect(try read("plan") is PlanCommand.Show && read("plan --json --all") is PlanCommand.Show)
+        #expect(try read("plan --json --cluster c.json") is PlanCommand.Make)
+        let lines = ["plan --clutser c", "plan diff a", "plan wait --cluster c", "plan shwo", "drain --cluster c"]
+        let verdicts = lines.map { PlanCommand.readsFile($0.split(separator: " ").map(String.init)) }
+        #expect(verdicts == [true, true, false, false, false])
     }
 
     @Test func simListBeginsWithADozenScenarios() throws {

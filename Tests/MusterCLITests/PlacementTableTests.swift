@@ -20,7 +20,7 @@ import Testing
         func summary(_ policy: Policy = Policy(), _ selection: PlanSelection = PlanSelection()) throws -> String {
             PlacementTable.summary(try PlanResult(cluster, policy: policy, selection: selection))
         }
-        let text = "0 replicas to copy (0 B), 4 leader changes, 1 wave"
+        let text = "0 replicas to copy, 4 leader changes, 1 wave"
         #expect(try summary() == text)
         #expect(try summary(Policy(solver: .exact)) == text + "; no plan needs fewer")
         #expect(
@@ -41,7 +41,7 @@ import Testing
             .map { $0.split(separator: " ").joined(separator: " ") }
         #expect(rows.contains("most leader traffic on a node / its share 2.00 1.00"))
         #expect(rows.contains("most bytes on a node / its share 1.00 1.00"))
-        #expect(PlacementTable.summary(result) == "0 replicas to copy (0 B), 4 leader changes, 1 wave")
+        #expect(PlacementTable.summary(result) == "0 replicas to copy, 4 leader changes, 1 wave")
     }
 
     @Test func partitionsOfOneSideAreDifferences() {

@@ -5,10 +5,10 @@ import Testing
 
 @Suite struct PlainNumberTests {
     @Test func aNumberThatSomeTakeForEightIsNotRead() throws {
-        #expect(try SocketOptions.parse(["--timeout", "10"]).answer.duration() == .seconds(10))
-        let error = #expect(throws: (any Error).self) { try SocketOptions.parse(["--timeout", "010"]) }
+        #expect(try SocketOptions.parse(["--timeout", "10s"]).answer.duration() == .seconds(10))
+        let error = #expect(throws: (any Error).self) { try SocketOptions.parse(["--timeout", "010s"]) }
         let message = SocketOptions.message(for: try #require(error))
-        #expect(message == "The value '010' is invalid for '--timeout <time>': write 10")
+        #expect(message == "The value '010s' is invalid for '--timeout <time>': write 10s")
         #expect(PartitionName(argument: "orders/010") == nil && PartitionName(argument: "010/0")?.topic == "010")
     }
 }

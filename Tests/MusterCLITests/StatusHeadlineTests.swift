@@ -91,13 +91,11 @@ import Testing
         #expect(lines.contains { $0.hasPrefix("risk ") && $0.hasSuffix(" one failure can stop writes") })
     }
 
-    @Test func aHealthyStatusOmitsHandshakeDrops() {
+    @Test func aStatusHasNoCountersOfPackets() {
         var status = status { $0.traffic.dropped = ["pending_full": 12] }
-        #expect(!StatusTable.render(status, isColoured: false).contains("dropped"))
-        status.traffic.dropped["auth"] = 3
-        #expect(StatusTable.render(status, isColoured: false).hasSuffix(" 3 auth"))
         (status.ready, status.faults) = (false, [Self.notReady])
-        #expect(StatusTable.render(status, isColoured: false).hasSuffix(" 3 auth, 12 pending_full"))
+        let text = StatusTable.render(status, isColoured: false)
+        #expect(!text.contains("pending_full") && !text.contains("packet"))
     }
 
     @Test func aHealthyStatusOmitsLateAnswers() {
@@ -330,16 +328,6 @@ import Testing
         // A problem that is over has no rows.
         #expect(BrokerRows.rows(broker(.reporting, false)).count == 1)
         #expect(BrokerRows.rows(broker(.reporting, true)).count == 3)
-    }
-
-    /// Counters that no longer rise are not shown.
-    @Test func oldOdditiesAreNotShown() {
-        var membership = ProtocolRecord(localHealth: 0, localHealthLimit: 8, malformed: ["cut": 2])
-        #expect(StatusTable.oddities(membership).count == 1)
-        membership.recent = []
-        #expect(StatusTable.oddities(membership).isEmpty)
-        membership.recent = ["malformed"]
-        #expect(StatusTable.oddities(membership).count == 1)
     }
 
     /// A broker whose agent is away may still lead.

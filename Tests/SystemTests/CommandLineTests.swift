@@ -45,6 +45,7 @@ extension SystemTests {
             let refused = try await Program.run(wrong)
             #expect(refused.status == 2, "\(wrong)")
             #expect(refused.output == "", "complaints go to standard error")
+            #expect(refused.errors.hasPrefix("muster: "), "\(refused.errors)")
         }
 
         let nobody = try await Program.run("members", environment: ["MUSTER_SOCKET": directory.path + "/none.sock"])

@@ -63,7 +63,7 @@ import Testing
         try await LocalCluster.with { cluster in
             try await start(cluster, groups: #"{"key": ["orders"], "wants": 1, "leader": "r3", "members": {"r3": 0}}"#)
             let result = try await leave(cluster, "--within", "1s")
-            #expect(result.status == 4 && result.errors.contains("the only copy of orders/0"), "\(result)")
+            #expect(result.status == 7 && result.errors.contains("the only copy of orders/0"), "\(result)")
             #expect(try await cluster.agent("n3").client.member("n3").scheduling == "draining")
         }
     }
@@ -74,7 +74,7 @@ import Testing
                 cluster, groups: #"{"key": ["orders"], "wants": 2, "leader": "r1", "members": {"r1": 0, "r2": 0}}"#,
                 ofThird: #"{"unseen": ["account B"]}"#)
             let result = try await leave(cluster)
-            #expect(result.status == 4 && result.errors.contains("cannot see or move account B"), "\(result)")
+            #expect(result.status == 7 && result.errors.contains("cannot see or move account B"), "\(result)")
             #expect(cluster.agent("n3").process.isRunning)
         }
     }

@@ -35,10 +35,17 @@ extension SystemTests {
             }
 
             let unknown = try await muster("drain", "n44")
-            #expect(unknown.status == 7, "\(unknown)")
+            #expect(unknown.status == 3, "\(unknown)")
             #expect(unknown.errors.contains("did you mean 'n4'?") && unknown.errors.contains("(unknown-node)"))
+            #expect(try await muster("cordon", "n44", "--dry-run").status == 3)
+            #expect(try await muster("replace", "n4", "n44").status == 3)
+            await expect(0, of: try await muster("cordon", "n3", "--dry-run"))
+            await expect(0, of: try await muster("maintenance", "n3", "--for", "5m", "--dry-run"))
+            let both = try await muster("maintenance", "n1,n2,n3", "--for", "5m", "--dry-run")
+            #expect(both.output.contains("warning: ") && both.output.contains("(cannot-stop)"), "\(both)")
+            #expect(try await cluster.agent("n4").client.directives().isEmpty)
             let idle = try await muster("plan", "resume")
-            #expect(idle.status == 4 && idle.errors.contains("not-paused"), "\(idle)")
+            #expect(idle.status == 7 && idle.errors.contains("not-paused"), "\(idle)")
 
             let drain = try await muster("drain", "n4", "--wait", "--timeout", "18s")
             await expect(0, of: drain)

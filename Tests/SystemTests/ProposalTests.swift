@@ -38,7 +38,7 @@ extension SystemTests {
                 await cluster.isPlaced(on: names, partitions: 8, at: names)
             }
             let nothing = try await muster("plan", "approve")
-            #expect(nothing.status == 4 && nothing.errors.contains("there is no proposal"), "\(nothing)")
+            #expect(nothing.status == 7 && nothing.errors.contains("there is no proposal"), "\(nothing)")
 
             try await change("n1", "  domain:", "  weight: 3\n  domain:")
             try await cluster.wait(for: "a proposal", within: .seconds(30)) {
@@ -61,14 +61,13 @@ extension SystemTests {
             #expect(try await muster("plan", "wait", "--timeout", "10s").status == 0)
             #expect(try await muster("health", "--wait", "10s").status == 0)
             let other = try await muster("plan", "approve", "00000000")
-            #expect(other.status == 4 && other.errors.contains("has changed"), "\(other)")
+            #expect(other.status == 7 && other.errors.contains("has changed"), "\(other)")
 
             // One careful voter is enough.
             try await change("n2", "act: on-events", "act: never")
             try await cluster.wait(for: "the mode", within: .seconds(10)) { try await client.status().act == "never" }
-            for (refused, status) in [(try await muster("plan", "approve"), 4), (try await muster("drain", "n3"), 7)] {
-                #expect(
-                    refused.status == Int32(status) && refused.errors.contains("placement.act is never"), "\(refused)")
+            for refused in [try await muster("plan", "approve"), try await muster("drain", "n3")] {
+                #expect(refused.status == 7 && refused.errors.contains("placement.act is never"), "\(refused)")
             }
             let (preview, unasked) = (try await muster("rebalance", "--dry-run"), try await muster("rebalance"))
             #expect(preview.status == 0 && preview.output.contains(proposal.id), "\(preview)")

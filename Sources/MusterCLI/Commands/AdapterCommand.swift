@@ -29,7 +29,7 @@ struct AdapterCommand: AsyncParsableCommand {
 
         @Option(
             help: ArgumentHelp("The timeout for each response. (default: 30s)", valueName: "time"),
-            transform: { try Span(argument: $0) ?? Span.timeout($0) })
+            transform: PlainNumber.read)
         var timeout: Span?
 
         @Flag(help: "Only poll: request no changes or leadership transfers.")

@@ -30,7 +30,7 @@ struct JoinCommand: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp("How long to keep trying; each attempt takes up to 3s. (default: 10s)", valueName: "time"),
-        transform: Span.timeout)
+        transform: PlainNumber.read)
     var timeout = Span(argument: "10s")!
 
     @OptionGroup

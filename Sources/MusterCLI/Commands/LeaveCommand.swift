@@ -5,6 +5,8 @@ import MusterClient
 /// `muster leave`.
 struct LeaveCommand: AsyncParsableCommand, WaitingCommand {
     static let waitSyntax = WaitSyntax.limit
+    /// How long the steps after the drain may take by default.
+    private static let patience: Duration = .seconds(15)
     static let configuration = CommandConfiguration(
         commandName: "leave",
         abstract: "Decommission the local node.",
@@ -24,8 +26,8 @@ struct LeaveCommand: AsyncParsableCommand, WaitingCommand {
 
             EXIT STATUS
               0 the node has left
-              4 the agent is still running: the node has an only copy, or data that Muster cannot see
-              7 refused: replicas cannot be placed elsewhere, writes would stop, or the voters need the node
+              4 not done within --wait
+              7 refused: replicas have nowhere to go, data would be lost, writes would stop, or the voters need the node
             """)
 
     @OptionGroup
@@ -52,10 +54,10 @@ struct LeaveCommand: AsyncParsableCommand, WaitingCommand {
 
     @Option(
         help: ArgumentHelp(
-            "How long to wait for the drain, and again for the agent to exit. A number without a unit limits only the exit. (default: no limit, and 15s)",
+            "How long to wait for the drain, and again for the agent to exit. (default: no limit, and 15s)",
             valueName: "time"),
-        transform: TimeLimit.read)
-    var wait = TimeLimit.seconds(15)
+        transform: PlainNumber.read)
+    var wait: Span?
 
     @OptionGroup
     var output: OutputOptions
@@ -91,7 +93,7 @@ struct LeaveCommand: AsyncParsableCommand, WaitingCommand {
                 try? await client.direct(DirectiveRequest(.uncordon, node: status.name))
                 throw failure
             }
-            let deadline = ContinuousClock().now + wait.duration
+            let deadline = ContinuousClock().now + (wait?.duration ?? Self.patience)
             while ContinuousClock().now < deadline {
                 do throws(MusterClientError) {
                     _ = try await client.readiness()
@@ -114,7 +116,7 @@ struct LeaveCommand: AsyncParsableCommand, WaitingCommand {
     private func lastRefusal(_ client: MusterClient, flags: [String], mayPass: Bool) async throws -> PreflightRecord
         .Finding?
     {
-        let deadline = ContinuousClock.now + (mayPass ? min(wait.duration, .seconds(15)) : .zero)
+        let deadline = ContinuousClock.now + (mayPass ? min(wait?.duration ?? Self.patience, Self.patience) : .zero)
         while true {
             let request = PreflightRequest(leave: .immediately, flags: flags)
             let refusal = try await client.preflight(request).findings.first(where: \.refuses)
@@ -143,7 +145,7 @@ struct LeaveCommand: AsyncParsableCommand, WaitingCommand {
         // A broker that has not reported yet may hold anything.
         guard own.replicas > 0 || status.broker?.state == .waiting else { return .neverHeld }
         let drain = Directing(client: client, request: DirectiveRequest(.drain, node: own.name), flags: risks.flags())
-        let limit = [within, wait.span].compactMap(\.self).min { $0.duration < $1.duration }
+        let limit = [within, wait].compactMap(\.self).min { $0.duration < $1.duration }
         let leavesAtLimit = within != nil && limit == within
         let (failure, isTaken) = try await drain.carryOut(within: limit)
         if failure?.status == Exit.refused, isTaken {
@@ -163,10 +165,10 @@ struct LeaveCommand: AsyncParsableCommand, WaitingCommand {
             return stay(of: node, because: refusal.text.noting(refusal.rule), status: Exit.refused)
         }
         guard ["only-copy", "not-seen"].contains(refusal.rule) else { return CommandFailure(refusal) }
-        return CommandFailure("\(node) stays: \(PreflightText.line(refusal))", status: Exit.timedOut)
+        return CommandFailure("\(node) stays: \(PreflightText.line(refusal))", status: Exit.refused)
     }
 
-    private static func stay(of node: String, because reason: String, status: Int32 = Exit.timedOut) -> CommandFailure {
+    private static func stay(of node: String, because reason: String, status: Int32) -> CommandFailure {
         CommandFailure("\(node) stays: \(reason); to leave without a drain, run 'muster leave --now'", status: status)
     }
 }

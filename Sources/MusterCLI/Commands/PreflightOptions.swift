@@ -14,14 +14,21 @@ struct PreflightOptions: ParsableArguments {
         if output.isJSON, !dryRun { throw ValidationError("--json needs --dry-run") }
     }
 
-    /// Prints a dry run. Returns whether the operation would be accepted.
-    func show(_ request: PreflightRequest, _ client: MusterClient, isJSON: Bool) async throws -> Bool {
-        let record = try await client.preflight(request)
+    /// Prints a dry run. Returns the exit status of the operation's refusal, or 0.
+    ///
+    /// - Parameter stops: the answers for the nodes that the operator is going to stop.
+    func show(
+        _ request: PreflightRequest, stops: [StopRecord] = [], _ client: MusterClient, isJSON: Bool
+    ) async throws -> Int32 {
+        var record = try await client.preflight(request)
+        record.findings += stops.filter { !$0.safe }.map {
+            PreflightRecord.Finding(rule: "cannot-stop", text: StopText.line($0), refuses: false)
+        }
         if request.directives?.first?.action == .confirm, let names = record.lostNodes, !isJSON {
             Terminal.print("\(names.joined(separator: ", ")) would be confirmed lost")
         }
         Terminal.print(isJSON ? try OutputFormat.json(record, isPretty: false) : PreflightText.render(record))
-        return !record.findings.contains(where: \.refuses)
+        return record.findings.first(where: \.refuses).map { Exit.refusal(by: $0.rule) } ?? 0
     }
 
     /// Returns if the command goes on to the operation. A dry run ends the command. In a terminal, it asks before
@@ -34,7 +41,7 @@ struct PreflightOptions: ParsableArguments {
         _ request: PreflightRequest, _ client: MusterClient, isJSON: Bool = false,
         failure: (PreflightRecord.Finding) -> CommandFailure = { CommandFailure($0) }
     ) async throws -> (findings: [PreflightRecord.Finding], flags: [String]) {
-        if dryRun { throw ExitCode(try await show(request, client, isJSON: isJSON) ? 0 : Exit.refused) }
+        if dryRun { throw ExitCode(try await show(request, client, isJSON: isJSON)) }
         let record = try await client.preflight(request)
         let (flags, yes) = (request.flags ?? [], RiskFlag.yes.rawValue)
         let mayAsk = Terminal.isTerminal(STDIN_FILENO)

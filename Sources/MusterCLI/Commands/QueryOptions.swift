@@ -65,12 +65,8 @@ struct AnswerTimeout: ParsableArguments {
     @Option(
         help: .advanced(
             "How long to wait for the agent's response. (default: 5s in most commands)", valueName: "time"),
-        transform: TimeLimit.read)
-    var timeout: TimeLimit?
-
-    func validate() throws {
-        if timeout == .seconds(0) { throw ValidationError("--timeout must be more than 0") }
-    }
+        transform: PlainNumber.read)
+    var timeout: Span?
 
     func duration(or usual: Duration = .seconds(5)) -> Duration { timeout?.duration ?? usual }
 }

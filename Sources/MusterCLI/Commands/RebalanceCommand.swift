@@ -86,8 +86,7 @@ struct RebalanceCommand: AsyncParsableCommand {
             }
             guard !preflight.dryRun else { return }
             if !consent.yes { try Consent.ask() }
-            try await PlanCommand.Approve.approve(
-                proposal.id, proposal, client, isJSON: output.isJSON, refused: Exit.refused)
+            try await PlanCommand.Approve.approve(proposal.id, proposal, client, isJSON: output.isJSON)
         }
     }
 

@@ -89,11 +89,11 @@ struct RemoveCommand: AsyncParsableCommand {
     }
 
     private func showPreflights(of names: [String], _ client: MusterClient) async throws {
-        var isRefused = false
+        var status: Int32 = 0
         for name in names {
             if names.count > 1, !output.isJSON { Terminal.print("\(name):") }
-            if try await !preflight.show(request(name), client, isJSON: output.isJSON) { isRefused = true }
+            status = max(status, try await preflight.show(request(name), client, isJSON: output.isJSON))
         }
-        if isRefused { throw ExitCode(Exit.refused) }
+        if status != 0 { throw ExitCode(status) }
     }
 }

@@ -123,8 +123,8 @@ struct TopicsCommand: AsyncParsableCommand {
             }
         }
 
-        /// The limit of the wait. Seconds without a unit only limit each answer.
-        var limit: Span? { waiting.limit ?? agent.answer.timeout?.span }
+        /// The limit of the wait.
+        var limit: Span? { waiting.limit ?? agent.answer.timeout }
 
         func run() async throws {
             if let name, let replicas, standalone.isGiven {

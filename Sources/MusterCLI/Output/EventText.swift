@@ -6,6 +6,10 @@ import MusterText
 struct EventText {
     let isColoured: Bool
 
+    static func heading(forChanges: Bool) -> String {
+        "TIME  REVISION  EVENT  MEMBER  ADDRESS" + (forChanges ? "" : "  STATE OR INCARNATION") + "  DETAILS"
+    }
+
     func lines(_ record: ChangeRecord) -> [String] {
         func line(_ word: String, _ style: Style, _ member: EventRecord.Member) -> String {
             self.line(record.revision, style.apply(word, isColoured), member, [])

@@ -15,7 +15,7 @@ enum PartitionTable {
             table.add([
                 .init(partition.name), .init(names(.leader)), .init(names(.follower)), .init(names(.learner)),
                 "\(partition.inSync)/\(partition.replicationFactor)",
-                .init(Units.bytes(partition.replicas.map(\.totalBytes).max() ?? 0)), "\(partition.epoch)",
+                .init(Units.size(partition.replicas.map(\.totalBytes).max() ?? 0)), "\(partition.epoch)",
                 .init(state(partition), style(partition.condition)),
             ])
         }
@@ -28,14 +28,14 @@ enum PartitionTable {
         for replica in partition.replicas {
             table.add([
                 .init(replica.member), .init(replica.role.rawValue, replica.role == .leader ? .bold : .plain),
-                .init(replica.state.rawValue, style(replica.state)), .init(Units.bytes(replica.bytes)),
-                .init(Units.bytes(replica.totalBytes)),
+                .init(replica.state.rawValue, style(replica.state)), .init(Units.size(replica.bytes)),
+                .init(Units.size(replica.totalBytes)),
             ])
         }
         for leftover in partition.leftovers {
             table.add([
                 .init(leftover.member), .init("none", .dim), .init("removed", .yellow),
-                .init(Units.bytes(leftover.bytes)), "-",
+                .init(Units.size(leftover.bytes)), "-",
             ])
         }
         return table.render(isColoured: isColoured)

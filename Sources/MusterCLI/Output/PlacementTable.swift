@@ -83,7 +83,7 @@ enum PlacementTable {
                 .init(node.state.rawValue, node.state == .up ? .green : node.state == .dead ? .red : .yellow),
                 .init(Units.decimal(Double(node.weight) / 1_000, 1)), .init("\(old.replicas)"),
                 .init("\(new.replicas)", old.replicas == new.replicas ? .plain : .yellow), .init("\(new.leaders)"),
-                .init(bytes == 0 ? "-" : Units.bytes(bytes)), .init(bar(new.replicas, of: most), .dim),
+                .init(Units.size(bytes)), .init(bar(new.replicas, of: most), .dim),
             ])
         }
         return table.render(isColoured: isColoured)
@@ -128,7 +128,7 @@ enum PlacementTable {
                         move.leaderBefore == move.leaderAfter
                             ? "-" : "\(move.leaderBefore ?? "none") > \(move.leaderAfter ?? "none")"),
                     .init(
-                        move.add.isEmpty || move.bytes == 0 ? "-" : Units.bytes(move.bytes &* UInt64(move.add.count))),
+                        Units.size(move.bytes &* UInt64(move.add.count))),
                     .init(move.reasons.first?.text ?? "-"),
                 ])
             }
@@ -163,7 +163,7 @@ enum PlacementTable {
                 "no plan copies fewer, or changes fewer leaders than \(leaders)"
             }
         var text =
-            "\(Units.count(result.copies, "replica")) to copy (\(Units.bytes(result.bytes))), "
+            "\(Units.count(result.copies, "replica")) to copy\(result.bytes == 0 ? "" : " (\(Units.bytes(result.bytes)))"), "
             + "\(Units.count(result.leaderChanges, "leader change")), \(Units.count(result.waves.waves.count, "wave"))"
         if result.leftOut == 0 {
             text += bound.map { "; \($0)" } ?? ""

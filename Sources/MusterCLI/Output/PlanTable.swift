@@ -47,7 +47,7 @@ enum PlanTable {
         for move in shown {
             table.add([
                 .init(move.name), .init(move.class.rawValue), .init(MoveText.route(move)),
-                .init(move.add.isEmpty ? "-" : Units.bytes(move.bytesTotal)), .init(MoveText.note(move)),
+                .init(move.add.isEmpty ? "-" : Units.size(move.bytesTotal)), .init(MoveText.note(move)),
             ])
         }
         let rest = proposal.moveCount - min(proposal.moveCount, UInt64(shown.count))

@@ -7,7 +7,8 @@ enum PreflightText {
     static func render(_ record: PreflightRecord) -> String {
         var lines = record.findings.map { ($0.refuses ? "refused: " : "warning: ") + line($0) }
         if lines.isEmpty { lines.append("nothing would be unavailable, and fault tolerance would not decrease") }
-        lines.append("\(Units.count(record.moveCount, "move")), \(Units.bytes(record.bytes)) to copy")
+        lines.append(
+            Units.count(record.moveCount, "move") + (record.bytes == 0 ? "" : ", \(Units.bytes(record.bytes)) to copy"))
         guard !record.moves.isEmpty else { return lines.joined(separator: "\n") }
         return (lines + ["", moves(record, most: mostMoves)]).joined(separator: "\n")
     }
@@ -16,7 +17,7 @@ enum PreflightText {
     static func moves(_ record: PreflightRecord, most: Int) -> String {
         var table = Table(["PARTITION", "FROM", "TO", .init("BYTES", isNumber: true)])
         for move in record.moves.sorted(by: { $0.bytes > $1.bytes }).prefix(most) {
-            table.add([.init(move.partition), nodes(move.remove), nodes(move.add), .init(Units.bytes(move.bytes))])
+            table.add([.init(move.partition), nodes(move.remove), nodes(move.add), .init(Units.size(move.bytes))])
         }
         return table.render(isColoured: false)
             + (record.moveCount > most ? "\n… and \(record.moveCount - most) more" : "")

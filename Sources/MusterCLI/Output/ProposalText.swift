@@ -7,7 +7,7 @@ enum ProposalText {
         "\(proposal.id): \(Units.count(proposal.moveCount, "move")), "
             + (proposal.copies == 0
                 ? "nothing to copy"
-                : "\(Units.bytes(proposal.bytes)) to copy in about \(Units.duration(max(1, proposal.seconds)))")
+                : "\(proposal.bytes == 0 ? Units.count(proposal.copies, "replica") : Units.bytes(proposal.bytes)) to copy in about \(Units.duration(max(1, proposal.seconds)))")
     }
 
     /// `busiest node ÷ its share: bytes 1.66 > 1.04, leaders 1.50 > 1.00`

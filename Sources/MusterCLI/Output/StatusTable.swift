@@ -1,5 +1,4 @@
 import MusterAPI
-import PacketSecurity
 
 /// An agent's status: the headline, then a table.
 enum StatusTable {
@@ -64,25 +63,7 @@ enum StatusTable {
         }
         for row in DiskText.rows(status) { table.add(row) }
         if let broker = status.broker { for row in BrokerRows.rows(broker) { table.add(row) } }
-        let traffic = status.traffic
-        table.add(["sent", "\(Units.count(traffic.packetsSent, "packet")), \(Units.bytes(traffic.bytesSent))"])
-        table.add([
-            "received", "\(Units.count(traffic.packetsReceived, "packet")), \(Units.bytes(traffic.bytesReceived))",
-        ])
-        if let text = dropped(status) { table.add(["dropped", .init(text)]) }
-        var membership = status.membership
-        // A late or repeated answer is as routine as the drops of a handshake.
-        if status.isHealthy { membership.refusedPages["unsolicited"] = nil }
-        for (name, value) in oddities(membership) { table.add([.init(name), .init(value, .yellow)]) }
         return table.render(isColoured: isColoured)
-    }
-
-    /// The dropped packets. Every join and restart drops a few during the handshake, so a healthy status omits those.
-    private static func dropped(_ status: Status) -> String? {
-        let routine: [DropReason] = status.isHealthy ? [.pendingFull, .pendingExpired, .stale, .unsolicited] : []
-        let counts = status.traffic.dropped.filter { name, count in count > 0 && !routine.contains { $0.name == name } }
-        guard !counts.isEmpty else { return nil }
-        return counts.sorted { $0.key < $1.key }.map { "\($0.value) \($0.key)" }.joined(separator: ", ")
     }
 
     /// The rows about partitions, the coordinator, moves and notes.
@@ -188,27 +169,5 @@ enum StatusTable {
             return .init("\(name)\(coordination.isLocal ? " (this agent)" : ""), epoch \(coordination.epoch)")
         }
         return .init("none" + coordination.vacancy, .yellow)
-    }
-
-    /// Unusual counters of the membership protocol. Counters that have not risen within the last minute are left out.
-    static func oddities(_ membership: ProtocolRecord) -> [(name: String, value: String)] {
-        var oddities: [(String, String)] = []
-        func isRecent(_ name: String) -> Bool { membership.recent?.contains(name) ?? true }
-        if membership.localHealth > 0 {
-            oddities.append(("local health", "\(membership.localHealth)/\(membership.localHealthLimit)"))
-        }
-        func add(_ name: String, _ counts: [String: UInt64]) {
-            let names = counts.keys.sorted().filter { counts[$0] != 0 }
-            guard !names.isEmpty else { return }
-            oddities.append((name, names.map { "\(counts[$0] ?? 0) \($0)" }.joined(separator: ", ")))
-        }
-        if isRecent("malformed") { add("malformed", membership.malformed) }
-        if isRecent("refused") { add("refused claims", membership.refused) }
-        if isRecent("refused_pages") { add("refused pages", membership.refusedPages) }
-        let odd = ["limited_accusations", "own_identity_packets", "former_process_packets"]
-        for name in odd where membership.counters[name] ?? 0 != 0 && isRecent(name) {
-            oddities.append((name.replacing("_", with: " "), "\(membership.counters[name] ?? 0)"))
-        }
-        return oddities
     }
 }

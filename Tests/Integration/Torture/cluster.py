@@ -142,7 +142,7 @@ class Cluster:
     def keep_recording(self, node: str) -> None:
         """An agent has its recording in memory only."""
         if self.works("agent", node):
-            self.ask(f"debug bundle {self.agents.directory}/{node}.recording-{self.now():.0f}s.json --timeout 20", node, 30)
+            self.ask(f"debug bundle {self.agents.directory}/{node}.recording-{self.now():.0f}s.json --timeout 20s", node, 30)
 
     def retry(self, attempt: Callable[[str], None], seconds: float) -> bool:
         """Sends a request to one running broker after the other, until one accepts it."""

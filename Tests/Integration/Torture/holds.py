@@ -8,7 +8,7 @@ RULES = ("flapping", "target-avoided", "target-refused")
 CALM = 180
 # The seconds after the last fault in which `status` has to announce a hold: a copy stalls for 40 s before Muster gives it up.
 ANNOUNCE_SECONDS = 90
-MOVES_PENDING = 2
+TIMED_OUT = 4
 
 
 def notice(status: dict[str, Any], time: float) -> Notice:
@@ -58,7 +58,7 @@ def is_only_holding(history: History) -> bool:
 def objection(history: History) -> Answer | None:
     """The last answer by which Muster is not at rest. `plan wait` may wait for an announced hold."""
     for answer in history.last_words:
-        is_waiting = answer.command.startswith("plan wait") and answer.status == MOVES_PENDING
+        is_waiting = answer.command.startswith("plan wait") and answer.status == TIMED_OUT
         if answer.status and not (is_waiting and is_only_holding(history)):
             return answer
     return None

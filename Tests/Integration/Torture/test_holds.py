@@ -51,13 +51,13 @@ class AvoidedNode(Day):
 
     def test_plan_wait_may_wait_for_an_announced_hold(self):
         self.announce(100, 900)
-        self.wait_ends_with(2)
-        self.expect()
         self.wait_ends_with(4)
+        self.expect()
+        self.wait_ends_with(7)
         self.expect((ENDS, 200, None))
 
     def test_it_may_not_wait_for_anything_else(self):
-        self.wait_ends_with(2)
+        self.wait_ends_with(4)
         for others in [{"begin": 101, "until": 1800}, {"begin": 20, "until": 900, "rule": "recover-delay"},
                 {"begin": 20, "until": None}, {"begin": 20, "until": 900, "moves": 1}]:
             with self.subTest(**others):
@@ -67,7 +67,7 @@ class AvoidedNode(Day):
                 self.expect((ENDS, 200, None))
 
     def test_a_hold_that_is_renewed_or_does_not_expire_is_no_excuse(self):
-        self.wait_ends_with(2)
+        self.wait_ends_with(4)
         self.announce(20, 150, end=201)
         self.expect((ENDS, 200, None))
         self.history.notices = []
@@ -88,7 +88,7 @@ class AvoidedNode(Day):
     def test_a_run_that_ends_during_an_announced_hold_counts(self):
         self.history.calm = 150
         self.announce(150, 900)
-        self.wait_ends_with(2)
+        self.wait_ends_with(4)
         self.fault("starve", "agent", "n3", 180, 195)
         self.assertTrue(is_conclusive(self.history))
 

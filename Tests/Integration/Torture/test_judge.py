@@ -451,7 +451,7 @@ class ItEnds(Day):
         self.expect((ENDS, 200, "orders"))
 
     def test_muster_must_be_at_rest_if_the_brokers_are(self):
-        self.history.last_words[1] = Answer("plan wait", "n1", 199, 200, 2, "1 move to go")
+        self.history.last_words[1] = Answer("plan wait", "n1", 199, 200, 4, "1 move to go")
         self.expect((ENDS, 200, None))
 
 

@@ -15,12 +15,15 @@ struct CordonCommand: AsyncParsableCommand {
             EXIT STATUS
               0 accepted
               1 no agent is listening
-              3 there is no such rack
-              7 refused, or there is no such node
+              3 there is no such node or rack
+              7 refused
             """)
 
     @OptionGroup
     var choice: NodeChoice
+
+    @OptionGroup
+    var preflight: PreflightOptions
 
     @OptionGroup
     var options: DirectiveOptions
@@ -34,6 +37,10 @@ struct CordonCommand: AsyncParsableCommand {
         try await options.place.withClient(timeout: answer.duration()) { client in
             let requests = try await choice.names(client, includingStopped: true).map {
                 DirectiveRequest(.cordon, node: $0)
+            }
+            if preflight.dryRun {
+                try await preflight.check(
+                    PreflightRequest(directives: requests, flags: []), client, isJSON: options.isJSON)
             }
             try await Directing.run(requests, client, options) { name in
                 "\(name) is cordoned and gets no new replicas; undo with 'muster uncordon \(name)'"

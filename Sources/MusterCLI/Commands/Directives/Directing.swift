@@ -15,10 +15,6 @@ struct Directing: Sendable {
 
     let client: MusterClient
     let request: DirectiveRequest
-    /// The exit status if the agent refuses the directive.
-    var refusedStatus = Exit.refused
-    /// The exit status if the directive takes too long.
-    var timedOutStatus = Exit.timedOut
     /// The risks that the operator accepts.
     var flags: [String] = []
     /// The directives that are sent in one order with this one.
@@ -84,7 +80,7 @@ struct Directing: Sendable {
         if options.isJSON { Terminal.print(try OutputFormat.json(record, isPretty: false)) }
         if let failure { throw failure }
         if let remainder = try await remainder(besides: omissions) {
-            throw CommandFailure(remainder, status: refusedStatus)
+            throw CommandFailure(remainder, status: Exit.refused)
         }
         if !options.isJSON {
             Terminal.say("\(request.text): done after \(Units.duration(record.ageSeconds))")
@@ -121,7 +117,7 @@ struct Directing: Sendable {
         do {
             try await ask()
         } catch let failure as CommandFailure {
-            return (failure, failure.status != refusedStatus)
+            return (failure, ![Exit.refused, Exit.notFound].contains(failure.status))
         }
         return (try await wait(since: start, limit: limit).1, true)
     }
@@ -138,22 +134,25 @@ struct Directing: Sendable {
     /// The error for a request that was not accepted.
     private func refusal(_ error: MusterClientError) async -> any Error {
         if case .timedOut = error {
-            return CommandFailure("\(error); the request may still take effect", status: timedOutStatus)
+            return CommandFailure("\(error); the request may still take effect", status: Exit.timedOut)
         }
         guard case .refused(let problem) = error, problem.status == 409 else { return error }
         var text = problem.description
-        if ["unknown-node", "bad-name", "successor-not-alive"].contains(problem.type), let near = await nearest() {
-            text += "; did you mean '\(near)'?"
+        var status = Exit.refusal(by: problem.type)
+        if ["unknown-node", "bad-name", "successor-not-alive"].contains(problem.type), let unknown = await unknownName()
+        {
+            text += unknown.meant.map { "; did you mean '\($0)'?" } ?? ""
+            status = Exit.notFound
         }
-        return CommandFailure(text.noting(problem.type) + problem.advice, status: refusedStatus)
+        return CommandFailure(text.noting(problem.type) + problem.advice, status: status)
     }
 
-    /// The member with the most similar name; nil if no name is similar.
-    private func nearest() async -> String? {
+    /// A name in the requests that no member has, and the most similar one; nil if all are known.
+    private func unknownName() async -> (name: String, meant: String?)? {
         guard let members = try? await client.members() else { return nil }
         let names = [request.node, request.successor] + companions.map(\.node)
         let unknown = names.compactMap { $0 }.first { name in !members.contains { $0.name == name } }
-        return unknown.flatMap { NodeName.meant(by: $0, among: members.map { ($0.name, $0.broker) }) }
+        return unknown.map { ($0, NodeName.meant(by: $0, among: members.map { ($0.name, $0.broker) })) }
     }
 
     /// The agent's record of the directive; until the agent has one, a record of the request.
@@ -210,21 +209,21 @@ struct Directing: Sendable {
                     let other = successor(of: record, among: records)
                 {
                     let text = "\(request.text) was cancelled by '\(other.request.text)'"
-                    return (last, CommandFailure("\(text), which \(other.author) accepted", status: refusedStatus))
+                    return (last, CommandFailure("\(text), which \(other.author) accepted", status: Exit.refused))
                 }
                 if let record {
                     (last, lastSeen) = (record, .now)
                     switch outlook.look(at: record, status, now: .now) {
                     case .open: Directing.show(record, status, in: &watch)
                     case .done: return (record, nil)
-                    case .ended(let text): return (record, CommandFailure(text, status: refusedStatus))
+                    case .ended(let text): return (record, CommandFailure(text, status: Exit.refused))
                     }
                 }
             }
             if let limit, .now - start >= limit.duration {
                 let failure = CommandFailure(
                     outlook.obstacle ?? "\(request.text) is not done after \(limit); it continues",
-                    status: outlook.obstacle == nil ? timedOutStatus : refusedStatus)
+                    status: outlook.obstacle == nil ? Exit.timedOut : Exit.refused)
                 if let last { return (last, failure) }
                 return (try await unknown(), failure)
             }

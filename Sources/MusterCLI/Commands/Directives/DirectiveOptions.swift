@@ -32,7 +32,7 @@ struct WaitOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
             "With --wait: stop waiting after this time, for example 10m. (default: no limit)", valueName: "time"),
-        transform: Span.timeout
+        transform: PlainNumber.read
     )
     var timeout: Span?
 

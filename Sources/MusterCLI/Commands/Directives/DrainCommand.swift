@@ -37,6 +37,7 @@ struct DrainCommand: AsyncParsableCommand, WaitingCommand {
 
             EXIT STATUS
               0 accepted; with --wait or --bootstrap-server: the node or disk is empty
+              3 there is no such node
               4 not done within --timeout
               7 refused, cancelled by another command, or not empty in the end
             """)

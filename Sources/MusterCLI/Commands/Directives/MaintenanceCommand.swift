@@ -24,6 +24,7 @@ struct MaintenanceCommand: AsyncParsableCommand, WaitingCommand {
 
             EXIT STATUS
               0 accepted; with --wait: the node can stop
+              3 there is no such node or rack
               4 with --wait: the node cannot stop in time
               7 refused, or cancelled by another command; with --wait: a stop would make partitions unavailable, or lose messages
             """)
@@ -44,6 +45,9 @@ struct MaintenanceCommand: AsyncParsableCommand, WaitingCommand {
     var risks: RiskOptions
 
     @OptionGroup
+    var preflight: PreflightOptions
+
+    @OptionGroup
     var options: DirectiveOptions
 
     func validate() throws { try choice.require(at: options.place) }
@@ -57,12 +61,15 @@ struct MaintenanceCommand: AsyncParsableCommand, WaitingCommand {
             var question = StopQuestion(
                 client: client, nodes: names, wait: nil, isTold: true, flags: risks.flags() + choice.stopFlags)
             // An unknown node is refused with the maintenance itself.
-            let before = waiting.wait ? try? await question.answers() : nil
-            if let refused = before?.first(where: { !$0.outageFlags.isEmpty && $0.unavailable ?? $0.loses != nil }) {
-                throw CommandFailure(StopText.outage(refused), status: Exit.refused)
+            let before = waiting.wait || preflight.dryRun ? try? await question.answers() : nil
+            let outage = before?.first { !$0.outageFlags.isEmpty && $0.unavailable ?? $0.loses != nil }
+            if let outage, waiting.wait { throw CommandFailure(StopText.outage(outage), status: Exit.refused) }
+            let requests = names.map { DirectiveRequest(.maintenance, node: $0, seconds: span.seconds) }
+            if preflight.dryRun {
+                let request = PreflightRequest(directives: requests, flags: risks.flags())
+                throw ExitCode(try await preflight.show(request, stops: before ?? [], client, isJSON: options.isJSON))
             }
             let advice = await Self.advice(for: names, client)
-            let requests = names.map { DirectiveRequest(.maintenance, node: $0, seconds: span.seconds) }
             let start = ContinuousClock.now
             try await Directing.run(requests, client, options, waiting) {
                 "\($0) is in maintenance for \(span); \(advice)"

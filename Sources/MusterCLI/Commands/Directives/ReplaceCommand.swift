@@ -25,6 +25,7 @@ struct ReplaceCommand: AsyncParsableCommand, WaitingCommand {
 
             EXIT STATUS
               0 accepted; with --wait or --bootstrap-server: done
+              3 there is no such node
               4 not done within --timeout
               7 refused, impossible, or cancelled by another command
             """)

@@ -24,9 +24,9 @@ struct UncordonCommand: AsyncParsableCommand {
             EXIT STATUS
               0 accepted
               1 no agent is listening
-              3 there is no such rack; with --bootstrap-server: or no such running broker
+              3 there is no such node or rack; with --bootstrap-server: no such running broker
               4 Kafka still has its cordon
-              7 refused, or there is no such node
+              7 refused
             """)
 
     @OptionGroup

@@ -95,7 +95,7 @@ struct EventsCommand: AsyncParsableCommand {
 
     @Option(
         help: .advanced("Kill the command and its children after this time. (default: 30s)", valueName: "time"),
-        transform: Span.timeout)
+        transform: PlainNumber.read)
     var execTimeout: Span?
 
     mutating func validate() throws {
@@ -120,6 +120,8 @@ struct EventsCommand: AsyncParsableCommand {
         let text = EventText(isColoured: Terminal.hasColour(STDOUT_FILENO))
         let subjects = (tags ? ClusterUpdate.Subjects.tags : []).union(partitions ? .partitions : [])
         try await agent.withClient { client in
+            // Standard output has only events.
+            if exec == nil, !json, output == .text { Terminal.say(EventText.heading(forChanges: changes)) }
             var told = ToldMembers(followsTags: tags)
             if changes {
                 try await show(

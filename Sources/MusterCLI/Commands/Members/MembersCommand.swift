@@ -68,7 +68,7 @@ struct MembersCommand: AsyncParsableCommand {
 
     @Option(
         help: .advanced("Kill the command and its children after this time. (default: 30s)", valueName: "time"),
-        transform: Span.timeout)
+        transform: PlainNumber.read)
     var execTimeout: Span?
 
     @OptionGroup

@@ -7,7 +7,8 @@ extension MusterClient {
         do {
             return try await body()
         } catch MusterClientError.refused(let problem) where problem.status == 409 {
-            throw CommandFailure(problem.description.noting(problem.type) + problem.advice, status: Exit.refused)
+            throw CommandFailure(
+                problem.description.noting(problem.type) + problem.advice, status: Exit.refusal(by: problem.type))
         }
     }
 

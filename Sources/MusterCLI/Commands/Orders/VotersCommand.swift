@@ -58,6 +58,7 @@ struct VotersCommand: AsyncParsableCommand {
 
                 EXIT STATUS
                   0 the voters have changed
+                  3 there is no such node
                   4 not done within --timeout; the change continues
                   7 refused or abandoned
                 """)
@@ -70,7 +71,7 @@ struct VotersCommand: AsyncParsableCommand {
 
         @Option(
             help: ArgumentHelp("Stop waiting after this time. (default: 2m)", valueName: "time"),
-            transform: Span.timeout)
+            transform: PlainNumber.read)
         var timeout = Span(argument: "2m")!
 
         @OptionGroup

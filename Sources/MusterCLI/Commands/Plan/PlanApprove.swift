@@ -17,7 +17,7 @@ extension PlanCommand {
                 EXIT STATUS
                   0 approved
                   1 the agent did not respond
-                  4 there is no proposal, it has changed, or placement.act is never
+                  7 there is no proposal, it has changed, or placement.act is never
                 """)
 
         @Argument(help: "The ID of the proposal that you reviewed. (default: the current one)")
@@ -35,24 +35,20 @@ extension PlanCommand {
         func run() async throws {
             try await options.place.withClient(timeout: answer.duration()) { client in
                 guard let shown = try await client.status().proposal else {
-                    throw CommandFailure("there is no proposal", status: Exit.planRefused)
+                    throw CommandFailure("there is no proposal", status: Exit.refused)
                 }
                 try await Self.approve(proposal ?? shown.id, shown, client, isJSON: options.isJSON)
             }
         }
 
-        /// - Parameter refused: the exit status if the agent refuses.
-        static func approve(
-            _ id: String, _ shown: ProposalRecord, _ client: MusterClient, isJSON: Bool,
-            refused: Int32 = Exit.planRefused
-        ) async throws {
+        static func approve(_ id: String, _ shown: ProposalRecord, _ client: MusterClient, isJSON: Bool) async throws {
             do {
                 try await client.approve(proposal: id)
             } catch {
                 guard case .refused(let problem) = error else { throw error }
-                throw CommandFailure(problem.detail ?? problem.title, status: refused)
+                throw CommandFailure(problem.detail ?? problem.title, status: Exit.refused)
             }
-            let hasBegun = try await waitForStart(of: shown.id, client, refused: refused)
+            let hasBegun = try await waitForStart(of: shown.id, client)
             guard !isJSON else { return Terminal.print(try OutputFormat.json(shown, isPretty: false)) }
             if let risk = shown.risk { Terminal.say("warning: \(risk)") }
             Terminal.print("approved \(ProposalText.cost(shown))")
@@ -62,13 +58,13 @@ extension PlanCommand {
         }
 
         /// Waits until the moves are in the plan, so that 'muster plan wait' sees them. Returns whether they are.
-        private static func waitForStart(of id: String, _ client: MusterClient, refused: Int32) async throws -> Bool {
+        private static func waitForStart(of id: String, _ client: MusterClient) async throws -> Bool {
             let deadline = ContinuousClock.now + Self.patience
             while .now < deadline {
                 let status = try await client.status()
                 if status.approval?.proposal == id, let ending = status.approval?.ending {
                     guard ending.rule != "done" else { return true }
-                    throw CommandFailure("the approval has lapsed: \(ending.text)", status: refused)
+                    throw CommandFailure("the approval has lapsed: \(ending.text)", status: Exit.refused)
                 }
                 if status.openDiskMoves > 0 || status.moves.map({ $0.waiting + $0.running > 0 }) ?? false {
                     return true

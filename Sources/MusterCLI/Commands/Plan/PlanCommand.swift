@@ -6,13 +6,14 @@ struct PlanCommand: AsyncParsableCommand {
         commandName: "plan",
         abstract: "Show and control reassignments, or plan them offline from a file.",
         discussion: """
-            'show' and 'wait' query the local agent for the current plan. 'approve', 'pause', 'resume', 'cancel', 'rollback' and \
+            Without a command, it shows the current plan, as 'show' does. 'wait' waits for its end. 'approve', 'pause', 'resume', 'cancel', 'rollback' and \
             'confirm' control it.
 
             The other commands need no agent, and change nothing. They read a cluster from a file: Muster's JSON, the JSON of \
             kafka-reassign-partitions, or the output of kafka-topics --describe.
 
             EXAMPLES
+              muster plan
               muster plan show --watch
               muster plan wait --timeout 10m
               muster plan pause
@@ -36,4 +37,16 @@ struct PlanCommand: AsyncParsableCommand {
             Score.self, Simulate.self, Explain.self, Diff.self,
         ],
         defaultSubcommand: Make.self)
+
+    /// `show`, if the words after `plan` are all options of that command.
+    static func impliedQuery(_ words: [String]) -> Show? { try? Show.parse(words) }
+
+    /// Whether a command line is that of a command that needs no agent.
+    static func readsFile(_ words: [String]) -> Bool {
+        let path = MusterCommand.subcommands(namedBy: words)
+        guard path.first == Self.self else { return false }
+        guard path.count > 1 else { return words.dropFirst().first?.hasPrefix("-") == true }
+        let offline: [any ParsableCommand.Type] = [Make.self, Score.self, Simulate.self, Explain.self, Diff.self]
+        return offline.contains { $0 == path[1] }
+    }
 }

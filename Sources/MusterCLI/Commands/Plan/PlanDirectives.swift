@@ -3,16 +3,13 @@ import MusterAPI
 import MusterClient
 
 extension PlanCommand {
-    /// Sends a directive about the plan. Failures get the exit statuses of `muster plan`.
+    /// Sends a directive about the plan.
     fileprivate static func direct(
         _ request: DirectiveRequest, _ options: DirectiveOptions, _ waiting: WaitOptions? = nil,
         timeout: Duration = .seconds(5), flags: [String] = [], next: String
     ) async throws {
         try await options.place.withClient(timeout: timeout) { client in
-            try await Directing(
-                client: client, request: request, refusedStatus: Exit.planRefused, timedOutStatus: Exit.planUnfinished,
-                flags: flags
-            ).run(options, waiting, next: next)
+            try await Directing(client: client, request: request, flags: flags).run(options, waiting, next: next)
         }
     }
 
@@ -26,8 +23,8 @@ extension PlanCommand {
                 EXIT STATUS
                   0 accepted
                   1 no agent is listening
-                  2 the agent did not respond within --timeout
-                  4 refused
+                  4 the agent did not respond within --timeout
+                  7 refused
                 """)
 
         @OptionGroup
@@ -53,8 +50,8 @@ extension PlanCommand {
                 EXIT STATUS
                   0 accepted
                   1 no agent is listening
-                  2 the agent did not respond within --timeout
-                  4 refused
+                  4 the agent did not respond within --timeout
+                  7 refused
                 """)
 
         @OptionGroup
@@ -87,8 +84,8 @@ extension PlanCommand {
                 EXIT STATUS
                   0 accepted
                   1 no agent is listening
-                  2 the agent did not respond within --timeout
-                  4 refused
+                  4 the agent did not respond within --timeout
+                  7 refused
                 """)
 
         @Argument(help: ArgumentHelp("The partition.", valueName: "topic/index"), transform: PartitionName.parse)
@@ -126,8 +123,8 @@ extension PlanCommand {
 
                 EXIT STATUS
                   0 accepted; with --wait: done
-                  2 not done within --timeout
-                  4 refused, or cancelled by another command; with --wait: incomplete, and the message lists the rest
+                  4 not done within --timeout
+                  7 refused, or cancelled by another command; with --wait: incomplete, and the message lists the rest
                 """)
 
         @OptionGroup
@@ -165,8 +162,8 @@ extension PlanCommand {
                 EXIT STATUS
                   0 accepted
                   1 no agent is listening
-                  2 the agent did not respond within --timeout
-                  4 refused
+                  4 the agent did not respond within --timeout
+                  7 refused
                 """)
 
         @OptionGroup
@@ -184,29 +181,14 @@ extension PlanCommand {
         func run() async throws {
             let request = DirectiveRequest(.confirm)
             try await options.place.withClient(timeout: answer.duration()) { client in
-                do {
-                    try await check(PreflightRequest(directives: [request], flags: risks.flags()), client)
-                } catch let error as MusterClientError {
-                    guard case .timedOut = error else { throw error }
-                    throw CommandFailure("\(error)", status: Exit.planUnfinished)
-                }
+                let trial = PreflightRequest(directives: [request], flags: risks.flags())
+                try await preflight.check(trial, client, isJSON: options.isJSON)
             }
             try await PlanCommand.direct(
                 request, options, timeout: answer.duration(), flags: risks.flags(),
                 next:
                     "the missing members are confirmed lost\(risks.acceptDataLoss ? ", with all data that only they have" : ""); \(RepairText.progress)"
             )
-        }
-
-        /// A dry run ends the command.
-        private func check(_ request: PreflightRequest, _ client: MusterClient) async throws {
-            guard preflight.dryRun else {
-                try await preflight.check(request, client) {
-                    CommandFailure(PreflightText.line($0), status: Exit.planRefused)
-                }
-                return
-            }
-            throw ExitCode(try await preflight.show(request, client, isJSON: options.isJSON) ? 0 : Exit.planRefused)
         }
     }
 }

@@ -39,7 +39,8 @@ struct PlanInput: ParsableArguments {
 
     func validate() throws {
         guard cluster != nil else {
-            throw ValidationError("specify --cluster FILE; for the plan of a running cluster, use 'muster plan show'")
+            throw ValidationError(
+                "specify --cluster FILE; for the plan of a running cluster, run 'muster plan' without these options")
         }
         for (option, value) in changes where ClusterEvent("\(option):\(value)") == nil {
             throw ValidationError("--\(option) \(value): expected \(Self.forms[option] ?? "the id of a node")")

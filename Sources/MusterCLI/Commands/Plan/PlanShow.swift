@@ -15,11 +15,9 @@ extension PlanCommand {
 
                 EXIT STATUS
                   0 nothing is left to do, apart from a proposal
-                  1 the agent did not respond
-                  2 moves are pending, or blocked for a known time
-                  3 no moves are possible, but some requirements are unmet
-                  4 moves are blocked until an operator acts, for example after 'muster plan pause'
-                  5 there is no coordinator
+                  1 no agent is listening
+                  4 the agent did not respond within --timeout
+                  5 moves are pending or blocked, some requirements are unmet, or there is no coordinator
                 """)
 
         @Flag(help: "Show all moves, not only the first 40.")
@@ -42,14 +40,14 @@ extension PlanCommand {
                 let status = try await client.status()
                 let holds = status.coordination.holds.map { "\n  held \(HoldText.line($0))" }.joined()
                 throw CommandFailure(
-                    "there is no plan yet\(holds)", status: PlanVerdict(status).rawValue)
+                    "there is no plan yet\(holds)", status: PlanVerdict(status) == .nothingToDo ? 0 : Exit.unhealthy)
             }
             let plan = try await query.show(
                 ask, table: { PlanTable.report($0, isColoured: $1, most: most, act: known?.act, status: known) },
                 lines: { PlanTable.lines($0, most: most) + (known.map(DiskText.lines) ?? []) })
             guard plan != nil else { return }
             let verdict = PlanVerdict(try await query.agent.withClient { try await $0.status() })
-            if verdict != .nothingToDo { throw ExitCode(verdict.rawValue) }
+            if verdict != .nothingToDo { throw ExitCode(Exit.unhealthy) }
         }
     }
 }

@@ -1,17 +1,17 @@
 import MusterAPI
 
-/// The state of the plan, with the exit statuses of `muster plan`.
-enum PlanVerdict: Int32 {
+/// The state of the plan.
+enum PlanVerdict {
     /// Nothing is left to do.
-    case nothingToDo = 0
+    case nothingToDo
     /// There are moves to make, or moves wait for a time that is known.
-    case movesToMake = 2
+    case movesToMake
     /// These nodes cannot meet every requirement.
-    case infeasible = 3
+    case infeasible
     /// Moves wait for an operator.
-    case held = 4
+    case held
     /// There is no coordinator, so the plan may be old; or the agent does not know the state of the cluster yet.
-    case stale = 5
+    case stale
 
     /// Holds that delay no move: they are only remarks about a node.
     private static let remarks = ["flapping", "target-avoided", "drain-late", "target-refused"]

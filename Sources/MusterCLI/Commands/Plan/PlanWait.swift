@@ -19,15 +19,13 @@ extension PlanCommand {
                 EXIT STATUS
                   0 nothing is left to do
                   1 the agent did not respond
-                  2 after the timeout: moves are pending
-                  3 no moves are possible, but some requirements are unmet
-                  4 after the timeout: moves are blocked until an operator acts, for example after a pause
-                  5 after the timeout: there is no coordinator, or its state is not known yet
+                  4 after the timeout: moves are pending or blocked, or there is no coordinator
+                  7 no moves are possible, but some requirements are unmet
                 """)
 
         @Option(
             help: ArgumentHelp("Stop waiting after this time, for example 10m. (default: no limit)", valueName: "time"),
-            transform: Span.timeout)
+            transform: PlainNumber.read)
         var timeout: Span?
 
         @OptionGroup
@@ -42,7 +40,7 @@ extension PlanCommand {
             guard verdict == .nothingToDo else {
                 for line in Wait.lines(status) { Terminal.say(line.text) }
                 for fault in status.dataFaults { Terminal.say(fault.text) }
-                throw ExitCode(verdict.rawValue)
+                throw ExitCode(verdict == .infeasible ? Exit.refused : Exit.timedOut)
             }
             if !options.isJSON { Terminal.say("nothing is left to do") }
         }

@@ -72,7 +72,7 @@ struct RollCommand: AsyncParsableCommand {
         help: ArgumentHelp(
             "The time limit for each step: the leadership transfer, your command, and the node's recovery. (default: 30m)",
             valueName: "time"),
-        transform: Span.timeout)
+        transform: PlainNumber.read)
     var timeout = Span(argument: "30m")!
 
     @OptionGroup
