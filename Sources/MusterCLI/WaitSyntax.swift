@@ -88,8 +88,9 @@ extension ParsableCommand {
         if let (rest, advice) = syntax?.omittingBareTime(from: words), (try? parseAsRoot(rest)) != nil {
             throw ValidationError(advice)
         }
-        if command == PlanCommand.self, let query = PlanCommand.impliedQuery(Array(words.drop { $0 == "plan" })) {
-            return query
+        let start = words.first == "plan" ? 1 : 0
+        if command == PlanCommand.self, PlanCommand.impliesShow(Array(words[start...])) {
+            return try parseAsRoot(words[..<start] + ["show"] + words[start...])
         }
         let readings = syntax?.readings(of: words) ?? [words]
         do {

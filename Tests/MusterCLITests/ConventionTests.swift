@@ -154,6 +154,7 @@ import Testing
     @Test(arguments: [
         "drain n2 --wait 30", "drain --wait=30 n2", "leave --wait 30", "topics set t --replicas 2 --wait 30",
         "topics set t --replicas 2 --wait --timeout 30", "members --timeout 30", "plan wait --timeout 30",
+        "plan --timeout 30",
     ])
     func aTimeNeedsItsUnit(line: String) throws {
         let error = try #require(#expect(throws: (any Error).self) { try read(line) })

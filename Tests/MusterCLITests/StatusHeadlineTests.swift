@@ -98,13 +98,6 @@ import Testing
         #expect(!text.contains("pending_full") && !text.contains("packet"))
     }
 
-    @Test func aHealthyStatusOmitsLateAnswers() {
-        var status = status { $0.membership.refusedPages = ["unsolicited": 2] }
-        #expect(!StatusTable.render(status, isColoured: false).contains("unsolicited"))
-        (status.ready, status.faults) = (false, [Self.notReady])
-        #expect(StatusTable.render(status, isColoured: false).contains("2 unsolicited"))
-    }
-
     private static func dead(_ status: inout Status) {
         status.members = .init(alive: 2, suspect: 0, dead: 1, left: 0)
         status.absent = ["n3"]

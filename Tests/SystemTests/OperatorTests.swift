@@ -39,6 +39,7 @@ extension SystemTests {
             #expect(unknown.errors.contains("did you mean 'n4'?") && unknown.errors.contains("(unknown-node)"))
             #expect(try await muster("cordon", "n44", "--dry-run").status == 3)
             #expect(try await muster("replace", "n4", "n44").status == 3)
+            #expect(try await muster("replace", "n4", "n44", "--dry-run").status == 3)
             await expect(0, of: try await muster("cordon", "n3", "--dry-run"))
             await expect(0, of: try await muster("maintenance", "n3", "--for", "5m", "--dry-run"))
             let both = try await muster("maintenance", "n1,n2,n3", "--for", "5m", "--dry-run")

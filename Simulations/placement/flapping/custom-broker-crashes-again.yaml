@@ -1,4 +1,4 @@
-# A broker that was written for Muster crashes four times, and is back each time before its last report expires.
+# A broker that was written for Muster crashes four times unseen, and is back each time before its last report expires.
 #
 # Why this exists: unless these crashes count, each rebalance would return its leaders.
 format: 1
@@ -12,7 +12,7 @@ topics: |
   orders/0 10MB n1 n2 n3
   orders/1 10MB n2 n3 n1
   orders/2 10MB n3 n1 n2
-brokers: {bandwidth: 10MB/s}
+brokers: {bandwidth: 10MB/s, tell_stops: false}
 timeline:
   - {at: 30s, for: 20s, broker-crash: n2}
   - {at: 80s, for: 20s, broker-crash: n2}

@@ -15,20 +15,19 @@ struct PreflightOptions: ParsableArguments {
     }
 
     /// Prints a dry run. Returns the exit status of the operation's refusal, or 0.
-    ///
-    /// - Parameter stops: the answers for the nodes that the operator is going to stop.
     func show(
-        _ request: PreflightRequest, stops: [StopRecord] = [], _ client: MusterClient, isJSON: Bool
+        _ request: PreflightRequest, adding findings: [PreflightRecord.Finding] = [], _ client: MusterClient,
+        isJSON: Bool
     ) async throws -> Int32 {
         var record = try await client.preflight(request)
-        record.findings += stops.filter { !$0.safe }.map {
-            PreflightRecord.Finding(rule: "cannot-stop", text: StopText.line($0), refuses: false)
-        }
+        record.findings += findings
         if request.directives?.first?.action == .confirm, let names = record.lostNodes, !isJSON {
             Terminal.print("\(names.joined(separator: ", ")) would be confirmed lost")
         }
         Terminal.print(isJSON ? try OutputFormat.json(record, isPretty: false) : PreflightText.render(record))
-        return record.findings.first(where: \.refuses).map { Exit.refusal(by: $0.rule) } ?? 0
+        guard let refusal = record.findings.first(where: \.refuses) else { return 0 }
+        let unknown = await client.unknownNode(in: request.directives ?? [], refusedBy: refusal.rule)
+        return unknown == nil ? Exit.refusal(by: refusal.rule) : Exit.notFound
     }
 
     /// Returns if the command goes on to the operation. A dry run ends the command. In a terminal, it asks before

@@ -130,6 +130,7 @@ actor StandaloneRoll: RolledCluster {
             failure = nil
         } catch {
             failure = error.text
+            roll?.noteFailedProbe()
         }
         nextProbeAt = .now + max(Self.pause, min(began.duration(to: .now), .seconds(5)))
         return failure == nil

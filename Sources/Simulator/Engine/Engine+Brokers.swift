@@ -84,7 +84,7 @@ extension Engine {
     /// Whether a node's agent has a connection to the last process of its broker.
     private func isWatchingBroker(_ node: Int) -> Bool {
         let starts = brokers.processes[node].starts
-        guard hosts[node].isUp, !scenario.hasNoAgents else { return false }
+        guard hosts[node].isUp, !scenario.hasNoAgents, scenario.brokers.tellsStops else { return false }
         return adapters.isEmpty
             ? hosts[node].session == hosts[node].boots + starts : adapters[node].polledStarts == starts
     }

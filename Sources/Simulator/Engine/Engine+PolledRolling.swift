@@ -26,6 +26,7 @@ extension Engine {
     mutating func advancePolled(_ roll: inout SimulatedRoll, at elapsed: UInt64) -> Bool {
         settleBrokers()
         let (turn, poll) = (roll.conductor.turn, probe())
+        if poll == nil { roll.polled?.noteFailedProbe() }
         let answer = poll.flatMap { roll.polled?.follow(turn, after: $0) }
         for action in answer?.actions ?? [] { perform(action) }
         switch roll.conductor.next(after: answer.map { RollConductor.Shown($0.view, stage: $0.stage) }, at: elapsed) {

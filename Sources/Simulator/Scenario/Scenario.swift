@@ -224,6 +224,8 @@ public struct Scenario: Sendable {
         var drainsAreCordons: Bool = false
         /// Whether brokers like NATS keep a dead member until its replacement has caught up.
         var keepsDeadMembers = false
+        /// Whether an agent sees its broker's connection close.
+        var tellsStops: Bool = true
         /// The nodes that form the brokers' own quorum.
         var quorum: [Int] = []
         /// Whether the brokers change no group while that quorum lacks a majority.

@@ -210,8 +210,10 @@ extension ScenarioParser {
         guard let node else { return }
         let reader = try MappingReader(
             node, name: "brokers",
-            allowed: ["bandwidth", "report", "election", "contract", "foreign", "votes"] + Self.foreignKeys, file: file)
+            allowed: ["bandwidth", "report", "election", "contract", "foreign", "votes", "tell_stops"]
+                + Self.foreignKeys, file: file)
         try readLikeness(reader)
+        scenario.brokers.tellsStops = try reader.flag("tell_stops") ?? true
         if let value = try reader.value("bandwidth", "a rate, for example 100MB/s", Quantity.rate) {
             guard value > 0 else { throw error(at: reader["bandwidth"]!, "bandwidth must not be zero") }
             scenario.brokers.bandwidth = value

@@ -10,6 +10,8 @@ enum KafkaJobsBenchmark {
         var seconds: Double
         var megabytes: Double
         var slowestWriteSeconds: Double
+        var failedWrites: Double
+        var busiestLinkPercent: Double
     }
 
     static func run() throws -> BenchTable {
@@ -26,14 +28,14 @@ enum KafkaJobsBenchmark {
         }
         let figures: [(name: String, value: KeyPath<Result, Double>, unit: String)] = [
             ("time", \.seconds, "s"), ("copied", \.megabytes, "MB"), ("slowest write", \.slowestWriteSeconds, "s"),
+            ("failed writes", \.failedWrites, ""), ("load of the busiest link", \.busiestLinkPercent, "%"),
         ]
         for (own, tool) in zip(results.filter { $0.by == "muster" }, results.filter { $0.by == "tool" }) {
             for (name, value, unit) in figures {
-                let (other, ratio) = (tool[keyPath: value], own[keyPath: value] / tool[keyPath: value])
+                let other = tool[keyPath: value]
                 table.add(
                     "\(own.job), \(own.layout), \(name)", own[keyPath: value], unit,
-                    String(format: "%.2f times the tool's %.1f", ratio, other),
-                    details: ["tool": other, "ratio": ratio])
+                    String(format: "Kafka's tool: %.1f", other), details: ["tool": other])
             }
         }
         return table

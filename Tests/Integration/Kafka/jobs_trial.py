@@ -12,7 +12,7 @@ from pathlib import Path
 
 from agents import Agents
 from broker import Key
-from children import Failure, stop
+from children import Failure, stop, wait_until
 from jobs_links import FULL, Meter
 from kafka_drains import Brokers
 from kafka_tools import KafkaTools
@@ -62,7 +62,9 @@ class Trial:
         """Yields each job, who has done it, and the result."""
         try:
             self.network.limit_both(False)
-            self.kafka.start_all(FIRST)
+            # A broker that starts before the controllers have a leader may never register.
+            self.kafka.start_all(FIRST[:3])
+            self.kafka.start_all(FIRST[3:])
             self.keys = self.kafka.declare_many(PARTITIONS)
             start = self.tools.placement(self.keys)
             self.fill()
@@ -85,14 +87,16 @@ class Trial:
     def by_agents(self, job: str, start: Placement) -> Result:
         def work() -> None:
             self.agents.run(*(["drain", FIRST[-1]] if job == "drain" else ["rebalance", "--yes"]), at=NAMES[0])
-            self.agents.run("plan", "wait", "--timeout", f"{PATIENCE}s", at=NAMES[0])
+            self.agents.run("plan", "wait", "--timeout", "390s", at=NAMES[0])
 
-        running = list(self.kafka.children)
+        running, settings = list(self.kafka.children), self.tools.settings()
         self.agents.settings = {"cluster": {"expected_members": len(running)}}
         for name in running:
             shutil.rmtree(self.network.state(name), ignore_errors=True)
         start_agents(self.agents, running)
         result = self.measure(job, start, work)
+        # A throttle that the agents left would slow down the tool.
+        wait_until("the agents to remove their throttles", lambda: self.tools.settings() == settings, 60)
         stop(list(self.agents.children.values()))
         self.agents.children.clear()
         return result
@@ -112,6 +116,8 @@ class Trial:
         return self.measure(job, start, work)
 
     def measure(self, job: str, start: Placement, work: Callable[[], object]) -> Result:
+        if any(set(names) != set(start[key]) for key, names in self.tools.placement(self.keys).items()):
+            raise Failure("replicas have moved before the job")
         self.network.limit_both(True)
         application = Application(self.kafka, self.keys)
         time.sleep(CALM)

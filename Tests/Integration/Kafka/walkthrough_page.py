@@ -11,7 +11,6 @@ VARIABLE = {
     r"\b(\d+(\.\d)?[hms])+\b": "DURATION",
     r"[█░]{10}": "BAR",
     r"\d+ %,": "USAGE,",
-    r"\d+ packets": "PACKETS",
     r"\b[0-9a-f]{8,}\b": "ID",
     r"^version \d\S+": "version",
     r"\bplan \d+\.\d+": "plan",

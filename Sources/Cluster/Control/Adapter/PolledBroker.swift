@@ -200,11 +200,13 @@ struct PolledBroker: Codable {
     /// How many groups the last look shows on a member's broker that have a member without an agent, or that the cluster
     /// does not know on that broker yet.
     ///
+    /// - Parameter isFresh: false if the look may be older than the reports about the groups of other brokers.
     /// - Complexity: O(groups)
-    func unjudged(on id: MemberID, isKnown: (PartitionID) -> Bool) -> Int {
+    func unjudged(on id: MemberID, isFresh: Bool = true, isKnown: (PartitionID) -> Bool) -> Int {
         guard isAnswering, let look, let name = names.name(of: id) else { return 0 }
         let count = zip(look.groups, entries).count { group, entry in
-            group.member(name) != nil && (entry.hasStranger || !isKnown(group.partition))
+            let isCurrent = isFresh || group.member(look.heading.node) != nil
+            return group.member(name) != nil && (entry.hasStranger || isCurrent && !isKnown(group.partition))
         }
         return count + (id == local ? look.heading.hidden : 0)
     }

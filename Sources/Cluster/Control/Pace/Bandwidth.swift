@@ -48,7 +48,7 @@ struct Bandwidth: Codable {
         guard let source else { return }
         var rate = rates[source.id] ?? SendingRate(at: now)
         rate.noteStart(of: transfer.owed, in: lane, from: source)
-        (rates[source.id], transfer.sender) = (rate, source.id)
+        (rates[source.id], transfer.sender) = (rate, source.isThrottled ? nil : source.id)
     }
 
     /// Returns the bytes that a copy has not used.

@@ -81,12 +81,16 @@ struct SendingRate: Codable {
         let lacking = lane == .recovery ? sample.lackingForRecovery : sample.lacking
         if isUrgent { return lacking < 4 * Self.horizon * max(usual, search.trial ?? search.capacity) }
         guard isThrottled || budget.hasRoom(in: lane) else { return false }
-        if fillsPipeline, !isReduced, lacking < Self.pipeline { return true }
-        // A rate that is only being tried may be far too high, and the first one most of all.
-        return switch search.trial {
-        case nil: lacking < Self.horizon * usual
-        case Self.first: lacking < usual / 4
-        default: lacking < usual
+        guard lacking >= window else { return true }
+        return fillsPipeline && !isReduced && lacking < Self.pipeline && (isThrottled || sample.unthrottled < window)
+    }
+
+    /// The bytes that may always be under way. A rate that is only being tried may be far too high, and the first one most of all.
+    private var window: UInt64 {
+        switch search.trial {
+        case nil: Self.horizon * usual
+        case Self.first: usual / 4
+        default: usual
         }
     }
 

@@ -84,6 +84,9 @@ package struct PolledRoll: Sendable {
 
     package func hasAllowed(_ turn: Roll) -> Bool { allowed == turn.nodes }
 
+    /// A probe has failed. A broker may have restarted unseen meanwhile.
+    package mutating func noteFailedProbe() { undisturbed = [] }
+
     /// Tells how far a turn is. The conductor has to start the commands as soon as the stage allows that.
     ///
     /// - Complexity: O(replicas × nodes of the turn)

@@ -15,6 +15,8 @@ extension ClusterNode {
         let isBrokerDown: Bool
         /// Whether a member has just died, and this node does not know which broker was beside it.
         let isDeadBrokerUnknown: Bool
+        /// Whether a poll has begun since the question. Earlier ones may have skipped the groups of other brokers.
+        let isPolled: Bool
         let now: Instant
     }
 
@@ -37,7 +39,8 @@ extension ClusterNode {
             node: id, earlier: earlier, named: others, evidence: evidence,
             // The broker may be back: only the look can tell.
             isBrokerDown: evidence.standing(of: id).state == .down && (polledBroker?.allowsAbsence(of: id) ?? true),
-            isDeadBrokerUnknown: isDeadBrokerUnknown(at: now), now: now)
+            isDeadBrokerUnknown: isDeadBrokerUnknown(at: now),
+            isPolled: polledBroker?.hasLooked(since: askedAt ?? now) ?? false, now: now)
         var answer = StopAnswer()
         (answer.keepsLeaders, answer.accepted) = (act == .never, terms.accepted)
         answer.first = earlier.first { !others.contains($0) }
@@ -63,7 +66,7 @@ extension ClusterNode {
         if terms.isRack {
             answer.unplaced = polledBroker.look?.unplacedQuorum { polledBroker.names[$0] != nil }
         }
-        answer.needsLook = answer.isClear && !answer.isBlind && !polledBroker.hasLooked(since: askedAt ?? now)
+        answer.needsLook = answer.isClear && !answer.isBlind && !stop.isPolled
         return answer
     }
 
@@ -97,7 +100,7 @@ extension ClusterNode {
                 (standing.minInSync, isVolatile) = (fresh.minInSync, seen.isVolatile ?? false)
                 // The reports may be from before a single replica got others.
                 standing.replicationFactor = max(standing.replicationFactor, min(seen.wants, seen.members.count))
-                if look.knowsMembers(of: seen) {
+                if look.knowsMembers(of: seen), stop.isPolled || seen.member(look.heading.node) != nil {
                     standing = standing.limited { id in
                         polledBroker.names.name(of: id).flatMap { fresh[$0] } ?? .unknown
                     }
@@ -156,8 +159,8 @@ extension ClusterNode {
         guard !stop.isBrokerDown else { return answer.unshown = 0 }
         let attributes = replication.state.attributes(of: stop.node)
         let troubles = attributes?.troubles ?? NodeAttributes.Troubles()
-        answer.unreported = max(
-            troubles.unreported, polledBroker?.unjudged(on: stop.node, isKnown: judged.contains) ?? 0)
+        let unjudged = polledBroker?.unjudged(on: stop.node, isFresh: stop.isPolled, isKnown: judged.contains)
+        answer.unreported = max(troubles.unreported, unjudged ?? 0)
         // The answer rests on what this node's adapter sees, too.
         answer.unseen = (troubles.complaints + (polledBroker?.complaints ?? [])).compactMap(\.unseen).first
         // Only the node's own look is sure to show all its watched groups.

@@ -1,7 +1,6 @@
 import ArgumentParser
 import Cluster
 import Glibc
-import InputDiagnostics
 import LocalCluster
 import MusterAPI
 import MusterClient
@@ -139,20 +138,11 @@ struct Directing: Sendable {
         guard case .refused(let problem) = error, problem.status == 409 else { return error }
         var text = problem.description
         var status = Exit.refusal(by: problem.type)
-        if ["unknown-node", "bad-name", "successor-not-alive"].contains(problem.type), let unknown = await unknownName()
-        {
+        if let unknown = await client.unknownNode(in: [request] + companions, refusedBy: problem.type) {
             text += unknown.meant.map { "; did you mean '\($0)'?" } ?? ""
             status = Exit.notFound
         }
         return CommandFailure(text.noting(problem.type) + problem.advice, status: status)
-    }
-
-    /// A name in the requests that no member has, and the most similar one; nil if all are known.
-    private func unknownName() async -> (name: String, meant: String?)? {
-        guard let members = try? await client.members() else { return nil }
-        let names = [request.node, request.successor] + companions.map(\.node)
-        let unknown = names.compactMap { $0 }.first { name in !members.contains { $0.name == name } }
-        return unknown.map { ($0, NodeName.meant(by: $0, among: members.map { ($0.name, $0.broker) })) }
     }
 
     /// The agent's record of the directive; until the agent has one, a record of the request.

@@ -63,12 +63,16 @@ struct MaintenanceCommand: AsyncParsableCommand, WaitingCommand {
             // An unknown node is refused with the maintenance itself.
             let before = waiting.wait || preflight.dryRun ? try? await question.answers() : nil
             let outage = before?.first { !$0.outageFlags.isEmpty && $0.unavailable ?? $0.loses != nil }
-            if let outage, waiting.wait { throw CommandFailure(StopText.outage(outage), status: Exit.refused) }
+            let refused = waiting.wait ? outage : nil
             let requests = names.map { DirectiveRequest(.maintenance, node: $0, seconds: span.seconds) }
             if preflight.dryRun {
+                let stops = (before ?? []).filter { !$0.safe }.map {
+                    PreflightRecord.Finding(rule: "cannot-stop", text: StopText.line($0), refuses: $0 == refused)
+                }
                 let request = PreflightRequest(directives: requests, flags: risks.flags())
-                throw ExitCode(try await preflight.show(request, stops: before ?? [], client, isJSON: options.isJSON))
+                throw ExitCode(try await preflight.show(request, adding: stops, client, isJSON: options.isJSON))
             }
+            if let refused { throw CommandFailure(StopText.outage(refused), status: Exit.refused) }
             let advice = await Self.advice(for: names, client)
             let start = ContinuousClock.now
             try await Directing.run(requests, client, options, waiting) {

@@ -38,14 +38,25 @@ struct PlanCommand: AsyncParsableCommand {
         ],
         defaultSubcommand: Make.self)
 
-    /// `show`, if the words after `plan` are all options of that command.
-    static func impliedQuery(_ words: [String]) -> Show? { try? Show.parse(words) }
+    /// The options of `show` that a plan from a file lacks.
+    private static let agentOptions: [String] = [
+        "--socket", "--address", "--token-file", "--ca-file", "--timeout", "--watch", "-w", "--every",
+    ]
+
+    /// Whether the words after `plan` stand for `show`, although they do not name it.
+    static func impliesShow(_ words: [String]) -> Bool {
+        guard words.first?.hasPrefix("-") != false else { return false }
+        return words.contains { agentOptions.contains(String($0.prefix { $0 != "=" })) }
+            || (try? Show.parse(words)) != nil
+    }
 
     /// Whether a command line is that of a command that needs no agent.
     static func readsFile(_ words: [String]) -> Bool {
         let path = MusterCommand.subcommands(namedBy: words)
         guard path.first == Self.self else { return false }
-        guard path.count > 1 else { return words.dropFirst().first?.hasPrefix("-") == true }
+        guard path.count > 1 else {
+            return words.dropFirst().first?.hasPrefix("-") == true && !impliesShow(Array(words.dropFirst()))
+        }
         let offline: [any ParsableCommand.Type] = [Make.self, Score.self, Simulate.self, Explain.self, Diff.self]
         return offline.contains { $0 == path[1] }
     }

@@ -37,6 +37,22 @@ import Testing
         #expect(state(of: "e", at: 0) == .up)
     }
 
+    /// A regular poll may repeat what it once saw of a group on other brokers.
+    @Test func onlyAPollAfterTheQuestionCountsForTheGroupsOfOthers() {
+        for (index, name) in [(4, "r5"), (0, "r1")] {
+            harness.crashBroker(index)
+            tell(.attach(SavedBrokerState(), changeTimeout: .seconds(30)), index)
+            let groups = index == 0 ? [LedgerBench.group(["r5": 0], leader: "r5")] : []
+            tell(.look(Look(.init(node: name), groups: groups), beganAt: harness.now, clock: 1), index)
+            harness.run(for: .seconds(1))
+        }
+        func unreported(askedAt: Instant) -> Int {
+            harness.nodes[0].brain.stopAnswer(for: harness.nodes[4].id, askedAt: askedAt, at: harness.now).unreported
+        }
+        #expect(unreported(askedAt: harness.now) == 0)
+        #expect(unreported(askedAt: harness.now.earlier(by: .seconds(2))) == 1)
+    }
+
     @Test func aFailedPollIsNoProofAndAnEarlierPollNoReturn() {
         let look = Look(.init(node: "5"), groups: [])
         harness.crashBroker(4)
