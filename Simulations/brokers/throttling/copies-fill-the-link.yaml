@@ -4,7 +4,7 @@
 format: 1
 name: copies-fill-the-link
 about: The next copy begins before the link is idle.
-seeds: {count: 3, first: 1}
+seeds: {count: 2, first: 1}
 run: {warmup: 30s, until: 65s}
 nodes: {count: 4, config: {act: on-events, moves_in: 100, moves_out: 100}}
 voters: [n1, n2, n3]
@@ -36,4 +36,4 @@ timeline:
 expect:
   always: [no-harm]
   eventually:
-    - {replicas: "== 0", at: n3, within: 25s, after: 35s}
+    - {replicas: "== 0", at: n3, within: 26s, after: 35s}

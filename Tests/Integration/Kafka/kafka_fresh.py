@@ -2,7 +2,6 @@
 import time
 from concurrent.futures import ThreadPoolExecutor
 
-from kafka_disks import LEASE
 from kafka_stand_in import ORDERS, Adapter, Cluster, Partition, expect
 
 
@@ -90,7 +89,7 @@ def sees_a_roll_without_agents(cluster: Cluster, adapter: Adapter) -> None:
         cluster.levels = {"level.2": "FATAL"}
     expect("the doubts without the lease", doubts(), [])
     with cluster.change():
-        cluster.throttles = {"lease": LEASE}
+        cluster.throttles = {"lease": "68781" + 13 * "0"}
     expect("the doubts with it", doubts(), [True])
 
 
