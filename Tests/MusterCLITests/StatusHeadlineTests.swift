@@ -383,6 +383,12 @@ import Testing
         #expect(StopText.lineWithNextStep(record).hasSuffix("on n2, run: muster ok-to-stop --self --hand-over --wait"))
     }
 
+    @Test func theNextStepOfSeveralNodesAcceptsNoRisk() {
+        var record = StopRecord(node: "n2", safe: false, leaders: 3, endangered: 0, unprotected: 0)
+        (record.with, record.flags) = (["n3"], ["accept-stalls"])
+        #expect(StopText.lineWithNextStep(record).hasSuffix("; stop fewer nodes"))
+    }
+
     @Test func aWaitForTopicsShowsNoEarlierPlan() {
         let earlier = status {
             $0.moves = .init(

@@ -43,7 +43,7 @@ extension SystemTests {
             await expect(0, of: try await muster("cordon", "n3", "--dry-run"))
             await expect(0, of: try await muster("maintenance", "n3", "--for", "5m", "--dry-run"))
             let both = try await muster("maintenance", "n1,n2,n3", "--for", "5m", "--dry-run")
-            #expect(both.output.contains("warning: ") && both.output.contains("(cannot-stop)"), "\(both)")
+            #expect(both.output.contains("warning: ") && both.output.contains("(stops-writes)"), "\(both)")
             #expect(try await cluster.agent("n4").client.directives().isEmpty)
             let idle = try await muster("plan", "resume")
             #expect(idle.status == 7 && idle.errors.contains("not-paused"), "\(idle)")

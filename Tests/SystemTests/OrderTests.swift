@@ -150,7 +150,7 @@ extension SystemTests {
             await #expect(throws: MusterClientError.self) { try await cluster.agent("n3").client.leave() }
             for line in ["drain n1", "replace n1 n2", "leave", "topics set t --replicas 2 --yes", "voters set n1"] {
                 let shown = try await muster(line + " --dry-run")
-                #expect(shown.status == 0 && shown.output.contains("to copy"), "\(shown)")
+                #expect(shown.status == 0 && shown.output.contains(/\d+ moves?/), "\(shown)")
             }
             let hopeless = try await muster("remove n3 --dry-run")
             #expect(hopeless.status == 7 && hopeless.output.contains("(voter-needed)"), "\(hopeless)")

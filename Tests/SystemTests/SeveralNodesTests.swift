@@ -36,7 +36,7 @@ extension SystemTests {
             #expect(try await client.partitions(topic: "t").map(\.inSync) == [3, 3])
             #expect(try await muster("health --wait --json").contains("\"healthy\":true"))
 
-            try await muster("maintenance 1c,typo --for 1h", exits: 7)
+            try await muster("maintenance 1c,typo --for 1h", exits: 3)
             #expect(try await named(by: .maintenance) == [])
             try await muster("maintenance --rack r2 --for 1h")
             #expect(try await named(by: .maintenance) == ["1c", "1d"])

@@ -28,6 +28,8 @@ enum StopText {
     static func lineWithNextStep(_ record: StopRecord, given: [String] = []) -> String {
         guard !record.safe, record.onlyStalls != true else { return line(record) }
         if record.hurts == true { return line(record) + "; stop fewer nodes, or wait until 'muster health' passes" }
+        // The command for one node would accept what only the others' stop causes.
+        if record.with?.isEmpty == false, record.flags != nil { return line(record) + "; stop fewer nodes" }
         guard record.leaders > 0 else { return line(record) }
         let flags = (given + (record.flags ?? [])).map { " --" + $0 }.joined()
         return line(record) + "; on \(record.node), run: muster ok-to-stop --self --hand-over --wait" + flags

@@ -200,13 +200,12 @@ struct PolledBroker: Codable {
     /// How many groups the last look shows on a member's broker that have a member without an agent, or that the cluster
     /// does not know on that broker yet.
     ///
-    /// - Parameter isFresh: false if the look may be older than the reports about the groups of other brokers.
+    /// - Parameter isFresh: false if the look may be older than the reports, and still show a replica that has moved.
     /// - Complexity: O(groups)
     func unjudged(on id: MemberID, isFresh: Bool = true, isKnown: (PartitionID) -> Bool) -> Int {
         guard isAnswering, let look, let name = names.name(of: id) else { return 0 }
         let count = zip(look.groups, entries).count { group, entry in
-            let isCurrent = isFresh || group.member(look.heading.node) != nil
-            return group.member(name) != nil && (entry.hasStranger || isCurrent && !isKnown(group.partition))
+            group.member(name) != nil && (entry.hasStranger || isFresh && !isKnown(group.partition))
         }
         return count + (id == local ? look.heading.hidden : 0)
     }

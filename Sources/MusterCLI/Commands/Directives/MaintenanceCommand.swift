@@ -62,17 +62,20 @@ struct MaintenanceCommand: AsyncParsableCommand, WaitingCommand {
                 client: client, nodes: names, wait: nil, isTold: true, flags: risks.flags() + choice.stopFlags)
             // An unknown node is refused with the maintenance itself.
             let before = waiting.wait || preflight.dryRun ? try? await question.answers() : nil
-            let outage = before?.first { !$0.outageFlags.isEmpty && $0.unavailable ?? $0.loses != nil }
-            let refused = waiting.wait ? outage : nil
+            let outages = before?.filter { !$0.outageFlags.isEmpty && $0.unavailable ?? $0.loses != nil } ?? []
             let requests = names.map { DirectiveRequest(.maintenance, node: $0, seconds: span.seconds) }
             if preflight.dryRun {
-                let stops = (before ?? []).filter { !$0.safe }.map {
-                    PreflightRecord.Finding(rule: "cannot-stop", text: StopText.line($0), refuses: $0 == refused)
+                let stops = (before ?? []).filter { !$0.outageFlags.isEmpty }.map { record in
+                    PreflightRecord.Finding(
+                        rule: record.loses == nil ? "stops-writes" : "only-copy", text: StopText.line(record),
+                        refuses: waiting.wait && !outages.isEmpty)
                 }
                 let request = PreflightRequest(directives: requests, flags: risks.flags())
                 throw ExitCode(try await preflight.show(request, adding: stops, client, isJSON: options.isJSON))
             }
-            if let refused { throw CommandFailure(StopText.outage(refused), status: Exit.refused) }
+            if waiting.wait, let refused = outages.first {
+                throw CommandFailure(StopText.outage(refused), status: Exit.refused)
+            }
             let advice = await Self.advice(for: names, client)
             let start = ContinuousClock.now
             try await Directing.run(requests, client, options, waiting) {
