@@ -94,7 +94,8 @@ package struct PolledRoll: Sendable {
         guard hasAllowed(turn) else { return prepare(turn, after: poll) }
         let laggards = Self.laggards(in: poll, expecting: running)
         undisturbed.removeAll { name, led in
-            laggards.contains(name) || poll.mark(of: name) == nil
+            // One that leads nothing may restart between two probes, and leave no sign.
+            led.isEmpty || laggards.contains(name) || poll.mark(of: name) == nil
                 || poll.look.groups.contains { $0.leader != name && led.contains($0.partition) }
         }
         // A broker also loses its mark if it reloads its logging configuration.

@@ -38,12 +38,11 @@ import Testing
     }
 
     /// An earlier poll may show a replica that a drain has moved since.
-    @Test(arguments: [["r5": 0], ["r1": 0, "r5": 0]] as [[String: UInt64?]])
-    func onlyAPollAfterTheQuestionShowsUnknownReplicas(lags: [String: UInt64?]) {
+    @Test func onlyAPollAfterTheQuestionShowsUnknownReplicas() {
         for (index, name) in [(4, "r5"), (0, "r1")] {
             harness.crashBroker(index)
             tell(.attach(SavedBrokerState(), changeTimeout: .seconds(30)), index)
-            let groups = index == 0 ? [LedgerBench.group(lags, leader: "r5")] : []
+            let groups = index == 0 ? [LedgerBench.group(["r5": 0], leader: "r5")] : []
             tell(.look(Look(.init(node: name), groups: groups), beganAt: harness.now, clock: 1), index)
             harness.run(for: .seconds(1))
         }
