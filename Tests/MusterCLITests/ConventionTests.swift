@@ -165,6 +165,7 @@ import Testing
         #expect(try read("plan") is PlanCommand.Show && read("plan --json --all") is PlanCommand.Show)
         #expect(try read("plan --json --cluster c.json") is PlanCommand.Make)
         let lines = ["plan --clutser c", "plan diff a", "plan wait --cluster c", "plan shwo", "drain --cluster c"]
+        #expect(PlanCommand.readsFile(["plan", "--cluster", "c", "--watch"]))
         let verdicts = lines.map { PlanCommand.readsFile($0.split(separator: " ").map(String.init)) }
         #expect(verdicts == [true, true, false, false, false])
     }

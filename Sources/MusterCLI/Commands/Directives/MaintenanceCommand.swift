@@ -61,13 +61,16 @@ struct MaintenanceCommand: AsyncParsableCommand, WaitingCommand {
             var question = StopQuestion(
                 client: client, nodes: names, wait: nil, isTold: true, flags: risks.flags() + choice.stopFlags)
             // An unknown node is refused with the maintenance itself.
-            let before = waiting.wait || preflight.dryRun ? try? await question.answers() : nil
+            let before =
+                preflight.dryRun ? try await question.answers() : waiting.wait ? try? await question.answers() : nil
             let outages = before?.filter { !$0.outageFlags.isEmpty && $0.unavailable ?? $0.loses != nil } ?? []
             let requests = names.map { DirectiveRequest(.maintenance, node: $0, seconds: span.seconds) }
             if preflight.dryRun {
-                let stops = (before ?? []).filter { !$0.outageFlags.isEmpty }.map { record in
-                    PreflightRecord.Finding(
-                        rule: record.loses == nil ? "stops-writes" : "only-copy", text: StopText.line(record),
+                let stops = (before ?? []).filter { $0.flags != nil }.map { record in
+                    let rule =
+                        record.outageFlags.isEmpty ? "not-seen" : record.loses == nil ? "stops-writes" : "only-copy"
+                    return PreflightRecord.Finding(
+                        rule: rule, text: StopText.line(record),
                         refuses: waiting.wait && !outages.isEmpty)
                 }
                 let request = PreflightRequest(directives: requests, flags: risks.flags())

@@ -45,7 +45,9 @@ struct PlanCommand: AsyncParsableCommand {
 
     /// Whether the words after `plan` stand for `show`, although they do not name it.
     static func impliesShow(_ words: [String]) -> Bool {
-        guard words.first?.hasPrefix("-") != false else { return false }
+        guard words.first?.hasPrefix("-") != false, !words.contains(where: { $0.hasPrefix("--cluster") }) else {
+            return false
+        }
         return words.contains { agentOptions.contains(String($0.prefix { $0 != "=" })) }
             || (try? Show.parse(words)) != nil
     }
