@@ -45,6 +45,10 @@ extension Coordinator {
                 // No plan replaces a goal that has begun.
                 target.goals[index].isOutdated = move?.isBalance == false
                 if move != nil { leavesOut = true }
+            } else if move != nil, subject.partition?.awaitsHolder == true {
+                // No replica moves yet, but the broker's own move may have to be cancelled.
+                leavesOut = true
+                if !isOnlyWatching, let rest = remainder(of: subject) { adopted.append(rest) }
             } else if let move, !isCancelled(partition.id, relieving: Coordinator.nodesRelieved(by: move)) {
                 if let goal = goal(of: move, subject) {
                     adopted.append(goal)

@@ -121,8 +121,13 @@ extension Coordinator {
         }
         if hasLoss { goal.isOutdated = true }
         goal.wait = nil
-        // A goal that waited for an operator would keep its share of the budgets from other partitions.
         if partition.losesData(keeping: change.target) {
+            // The broker goes on with its copy, which may still have to be cancelled.
+            if rules.isCopying {
+                withdrawStep(of: &transfer)
+                return nil
+            }
+            // A goal that waited for an operator would keep its share of the budgets from other partitions.
             let text = "given up: it would erase data that only an absent member holds"
             goal.move.reasons.insert(MoveReasonCode.dataLoss.reason(text), at: 0)
             return .cancelled

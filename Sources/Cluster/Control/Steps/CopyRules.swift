@@ -176,6 +176,12 @@ struct CopyRules {
     /// If a crashes, no cancellation helps.
     private func costsTheQuorum(_ joiner: MemberID) -> Bool {
         guard partition.isWeakenedByCopies, partition.upcomingVoters.contains(joiner) else { return false }
+        // An absent source with a sole copy has to stay, so the new member raises the majority until its copy is complete.
+        if partition.losesData(keeping: partition.upcomingVoters), !partition.standing.canDecide,
+            partition.standing.dropping(joiner).canDecide
+        {
+            return true
+        }
         let down: [MemberID] = partition.group.voters.filter { node($0).isBrokerDown }
         // A repair has begun without the member that it replaces.
         guard !down.allSatisfy({ node($0).isGivenUp && !target.contains($0) }) else { return false }

@@ -1,9 +1,11 @@
-# A NATS move begins as a member blinks, so its source stays. That source then dies with a consumer.
+# A NATS move begins while a member is away, so its source stays. That source then dies with a consumer.
+#
+# Why this exists: the source could not be removed, and the empty replica raised the majority. Writes stopped until the copy ended.
 format: 1
 name: move-keeps-a-dead-holder
-about: Once the loss is accepted, the dead source of a running move should lose its vote.
-seeds: [1]
-run: {warmup: 20s, until: 140s}
+about: A copy is cancelled if the stream takes writes only without it.
+seeds: {count: 3, first: 1}
+run: {warmup: 20s, until: 270s}
 nodes: {count: 6, racks: 3, config: {recover_after: 20s, stall_after: 600s, act: on-events}}
 voters: [n1, n3, n4]
 topics: |
@@ -16,4 +18,6 @@ timeline:
   - {at: 80s, direct: {accept-loss: n2}}
 expect:
   always: [never-worse]
-  measure: {unwritable: "<= 60"}
+  measure: {unwritable: "<= 10"}
+  eventually:
+    - {partitions: replicated, within: 180s, after: 80s}

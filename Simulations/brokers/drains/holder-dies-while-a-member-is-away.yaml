@@ -1,0 +1,23 @@
+# The source of a NATS move dies with a consumer. Another member is away, and returns a few seconds later.
+#
+# Why this exists: the goal ended because of the consumer, so nothing cancelled the copy when the other member returned.
+format: 1
+name: holder-dies-while-a-member-is-away
+about: A copy is also cancelled if that helps only later.
+seeds: {count: 3, first: 1}
+run: {warmup: 20s, until: 270s}
+nodes: {count: 6, racks: 3, config: {recover_after: 20s, stall_after: 600s, act: on-events}}
+voters: [n1, n3, n4]
+topics: |
+  orders/0 1500MB n1 n2 n3
+brokers: {bandwidth: 10MB/s, like: nats, lone_consumers: {nodes: n2, topics: orders}}
+timeline:
+  - {at: 30s, direct: {drain: n2}}
+  - {when: {before: add-learner}, for: 5s, broker-crash: n3}
+  - {at: 30700ms, crash: n2}
+  - {at: 80s, direct: {accept-loss: n2}}
+expect:
+  always: [never-worse]
+  measure: {unwritable: "<= 10"}
+  eventually:
+    - {partitions: replicated, within: 180s, after: 80s}
