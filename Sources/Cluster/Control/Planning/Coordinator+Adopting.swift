@@ -113,12 +113,16 @@ extension Coordinator {
     }
 
     /// Repairs come first, and among them those of the groups that can spare the fewest replicas.
+    ///
+    /// With Kafka, small copies come next. Nothing can pause them, so few run at a time, and alone they fill no link.
     private func mostUrgentFirst(_ goals: [Goal], in table: ReplicaTable) -> [Goal] {
         func spareReplicas(_ goal: Goal) -> Int {
             guard goal.lane == .recovery else { return .max }
             return situation.diagnosis(of: goal.partition, in: table)?.standing.spareReplicas ?? .max
         }
-        let ranks = goals.map { ($0.move.class, spareReplicas($0), $0.partition) }
+        let ranks = goals.map {
+            ($0.move.class, spareReplicas($0), situation.voting == .none && !$0.isBrief ? 1 : 0, $0.partition)
+        }
         return goals.indices.sorted { ranks[$0] < ranks[$1] }.map { goals[$0] }
     }
 
