@@ -22,15 +22,17 @@ import Testing
             } else if !line.hasPrefix("    ") {
                 isInside = false
             } else if isInside, line != "    …" {
-                examples[examples.count - 1].lines.append(shape(of: line))
+                examples[examples.count - 1].lines.append(shape(of: line, from: examples[examples.count - 1].command))
             }
         }
         return examples
     }
 
     /// A line without what differs between runs: times, ports and other numbers, and the spaces that align them.
-    private static func shape(of line: String) -> String {
-        line.replacing(/[0-9][0-9.]*(m?s\b)?/, with: "0").split(separator: " ").joined(separator: " ")
+    /// A simulation gives the same numbers in each run.
+    private static func shape(of line: String, from command: String) -> String {
+        let steady = command.hasPrefix("muster sim ") ? line : line.replacing(/[0-9][0-9.]*(m?s\b)?/, with: "0")
+        return steady.split(separator: " ").joined(separator: " ")
     }
 
     @Test func theFourUsesWorkAsShown() async throws {
@@ -67,7 +69,8 @@ import Testing
                 let hasEnded = !child.isRunning
                 text = (try? String(contentsOfFile: output, encoding: .utf8)) ?? ""
                 missing = example.lines[...]
-                for line in text.components(separatedBy: "\n") where Self.shape(of: line) == missing.first {
+                for line in text.components(separatedBy: "\n")
+                where Self.shape(of: line, from: command) == missing.first {
                     missing.removeFirst()
                 }
                 guard hasEnded, !missing.isEmpty, command == "muster members" else {
