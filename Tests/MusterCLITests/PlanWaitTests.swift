@@ -222,6 +222,14 @@ import Testing
         #expect(MoveText.lines(moves, holds: []).map(\.text).last == "refused: " + text)
     }
 
+    @Test func finishedMovesAreNoProgressOfAnOperationWithWorkLeft() {
+        var moves = Status.Moves(
+            waiting: 0, running: 0, done: 67, failed: 0, bytesDone: 0, bytesTotal: 0, bytesPerSecond: 0)
+        #expect(MoveText.areOfEarlierPlan(moves, left: 257) && !MoveText.areOfEarlierPlan(moves, left: 0))
+        moves.running = 1
+        #expect(!MoveText.areOfEarlierPlan(moves, left: 257))
+    }
+
     @Test func aTimeThatTheAgentWithholdsIsNotEstimated() {
         var moves = Status.Moves(
             waiting: 0, running: 2, done: 0, failed: 0, bytesDone: 0, bytesTotal: 5 << 20, bytesPerSecond: 1 << 20)

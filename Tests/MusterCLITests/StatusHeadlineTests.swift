@@ -334,6 +334,13 @@ import Testing
                     $0.partitions.leaderUnknown = 2
                 })
                 == "24, 8 under-replicated, 1 leaderless, 2 with an unknown leader: the agent on n3 is down")
+        #expect(
+            row(
+                status {
+                    $0.partitions = .init(total: 24, underReplicated: 2, leaderless: 2)
+                    $0.partitions.leaderUnknown = 2
+                }
+            ).hasSuffix("their agents are down, or have not reported yet"))
         var partition = PartitionRecord(
             topic: "t", index: 0, replicationFactor: 3, leader: nil,
             replicas: [

@@ -21,6 +21,11 @@ enum MoveText {
         return .init(text, moves.running + moves.waiting > 0 ? .yellow : moves.failed > 0 ? .red : .green)
     }
 
+    /// Whether some moves say nothing about an operation: all are done, although it has replicas or leaders left.
+    static func areOfEarlierPlan(_ moves: Status.Moves, left: Int) -> Bool {
+        left > 0 && moves.waiting + moves.running + moves.failed == 0 && obstacles(to: moves).isEmpty
+    }
+
     /// Rows for the moves' progress, and for the moves that are refused or blocked.
     static func rows(_ moves: Status.Moves, holds: [HoldRecord]) -> [[Table.Cell]] {
         [["moves", summary(moves, holds: holds)]]

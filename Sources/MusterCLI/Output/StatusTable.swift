@@ -116,7 +116,7 @@ enum StatusTable {
     private static func absentAgents(_ status: Status) -> String {
         let names = status.absent ?? []
         return names.isEmpty
-            ? "their agents are down"
+            ? "their agents are down, or have not reported yet"
             : "the agent\(names.count == 1 ? "" : "s") on \(names.joined(separator: ", ")) "
                 + "\(names.count == 1 ? "is" : "are") down"
     }

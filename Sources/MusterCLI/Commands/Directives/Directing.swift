@@ -248,17 +248,18 @@ struct Directing: Sendable {
     /// Shows the progress.
     private static func show(_ record: DirectiveRecord, _ status: Status, in watch: inout Watch) {
         let holds = status.coordination.holds
+        let moves = status.moves.flatMap { MoveText.areOfEarlierPlan($0, left: record.left) ? nil : $0 }
         watch.show(
             {
                 var rows: [[Table.Cell]] = [["directive", .init(DirectiveText.line(record))]]
-                if let moves = status.moves { rows += MoveText.rows(moves, holds: holds) }
+                if let moves { rows += MoveText.rows(moves, holds: holds) }
                 rows += status.copyWarnings.map { [.init("warning", .yellow), .init($0.text)] }
                 return Notes.render(
                     rows + Notes.rows(refused: status.refused, holds: holds, directives: []),
                     isColoured: Terminal.hasColour(STDERR_FILENO), width: Terminal.size(STDERR_FILENO).columns)
             },
             lines: {
-                [DirectiveText.watched(record)] + (status.moves.map { MoveText.lines($0, holds: holds) } ?? [])
+                [DirectiveText.watched(record)] + (moves.map { MoveText.lines($0, holds: holds) } ?? [])
                     + Notes.lines(refused: status.refused, holds: holds, directives: [])
                     + Notes.lines(status.copyWarnings)
             })

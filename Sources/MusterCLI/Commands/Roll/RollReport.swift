@@ -99,9 +99,14 @@ struct RollReport: Sendable {
         let latest = try await stage == .handingOver ? objection(toStopping: nodes[0], in: turn) : cluster.fault()
         // A reason is not new because its age is.
         let isNew = latest?.replacing(/for [\d.smh ]+/, with: "") != reason?.replacing(/for [\d.smh ]+/, with: "")
-        if let latest, isNew { Terminal.say("\(titles(of: nodes)): waiting: \(latest)") }
+        if let latest, isNew { Terminal.say("\(titles(of: nodes)): waiting: \(Self.progress(latest, at: stage))") }
         reason = latest ?? reason
         explainedAt = .now
+    }
+
+    /// A reason as a line of progress. A restarting broker is silent, so only a roll that fails advises to start it.
+    static func progress(_ reason: String, at stage: RollView.Stage?) -> String {
+        stage == .handingOver ? reason : reason.replacing(/(is not responding to polls): .*/) { $0.1 }
     }
 
     private func objection(toStopping node: String, in turn: Roll) async throws(CommandFailure) -> String? {
