@@ -26,6 +26,5 @@ expect:
     false_deaths: "== 0"
     unhealthy: "== 0"
     throttles: "== 0"
-    change_requests: "<= 12"
     messages_per_move: "<= 5"
     bytes_per_move: "<= 3000"

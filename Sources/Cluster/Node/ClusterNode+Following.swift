@@ -25,13 +25,6 @@ extension ClusterNode {
     mutating func updateInbox(at now: Instant, into effects: inout ClusterEffects) {
         guard inbox.isStale, inbox.updateAt <= now else { return }
         let (pages, epoch) = stepPages
-        // The steps of a large plan go to the broker together, because a second request delays Kafka's writes.
-        let announced = highestTenure()?.tenure.stepPages ?? 0
-        let pause = configuration.scale.pause(
-            after: announced * StepInbox.stepsPerPage, each: .milliseconds(1), atMost: .milliseconds(400))
-        if inbox.awaitsMorePages(than: pages.count, among: announced, at: now), pause > 0 {
-            return inbox.updateAt = now + pause
-        }
         let fresh = inbox.update(pages, epoch: epoch, for: local, at: now)
         inbox.isStale = false
         let count = pages.reduce(0) { $0 + $1.count }

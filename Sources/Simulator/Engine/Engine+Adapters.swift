@@ -212,7 +212,6 @@ extension Engine {
         let turns = output.turns.filter { if case .change = $0.outcome { true } else { false } }
         guard !turns.isEmpty else { return endChange(output.turns.isEmpty ? .nothingToDo : .notBegun, at: node) }
         for turn in turns { watch(turn, at: node) }
-        observer.evidence.add(.changeRequests)
         set(output.throttle, at: node)
         let duration = adapterDelay(of: node) + brokers.processes[node].delays.change
         promises.slowestChange = max(promises.slowestChange, min(duration, timeout))

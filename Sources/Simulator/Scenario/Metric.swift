@@ -48,8 +48,6 @@ enum Metric: String, CaseIterable, Sendable {
     case pauses
     /// Requests to an adapter that had a throttle.
     case throttles
-    /// Requests to an adapter that had changes.
-    case changeRequests = "change_requests"
     /// The datagrams, and their bytes, that the average node has sent for each copied replica.
     case messagesPerMove = "messages_per_move"
     case bytesPerMove = "bytes_per_move"

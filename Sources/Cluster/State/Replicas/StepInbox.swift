@@ -11,10 +11,6 @@ struct StepInbox: Codable {
 
     /// The most steps that are followed at once.
     static let largestCount = 4_096
-    /// About so many steps fill a page.
-    static let stepsPerPage: Int = 12
-    /// How long steps wait for the other pages of their plan.
-    private static let longestWait: Nanoseconds = .seconds(2)
 
     private struct Item: Codable {
         var step: ReplicaStep
@@ -27,9 +23,6 @@ struct StepInbox: Codable {
     /// The coordinator's pages at the last update. Unchanged ones share their storage, and compare at once.
     private var pages: [[ReplicaStep]] = []
     private var epoch: UInt64 = 0
-    /// How many pages had arrived when they were last counted.
-    private var arrived: Int = 0
-    private var awaitedSince: Instant?
     /// When the next step has to be handed over again; nil if there is none.
     private var repeatsAt: Instant?
     /// Whether the coordinator's steps or the reports have changed since the last update.
@@ -45,15 +38,6 @@ struct StepInbox: Codable {
     var steps: [ReplicaStep] { items.map(\.step) }
 
     func hasStep(for partition: PartitionID) -> Bool { items.element(partition, sortedBy: \.step.partition) != nil }
-
-    /// Whether to wait for the rest of some new pages, because they are still arriving. An inbox with steps never waits:
-    /// these may have been withdrawn.
-    mutating func awaitsMorePages(than count: Int, among announced: Int, at now: Instant) -> Bool {
-        let since = awaitedSince ?? now
-        let awaits = items.isEmpty && count > arrived && count < announced && now - since < Self.longestWait
-        (arrived, awaitedSince) = (count, awaits ? since : nil)
-        return awaits
-    }
 
     /// Replaces the steps by those of an epoch that concern a member. Returns those that are new.
     ///

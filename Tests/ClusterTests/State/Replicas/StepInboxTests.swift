@@ -39,25 +39,6 @@ import Testing
         #expect(update(&inbox, steps, at: start) == [])
     }
 
-    @Test(arguments: [
-        ([0, 3, 6, 9], [false, true, true, false]), ([3, 8, 8], [true, true, false]),
-        ([1, 2, 3, 4, 5, 6], [true, true, true, true, true, false]),
-    ])
-    func pagesAreAwaitedWhileTheyArriveAndForTwoSeconds(counts: [Int], expected: [Bool]) {
-        var inbox = StepInbox()
-        let answers = counts.enumerated().map { turn, count in
-            inbox.awaitsMorePages(than: count, among: 9, at: start + .milliseconds(400) * UInt64(turn))
-        }
-        #expect(answers == expected)
-    }
-
-    @Test func anInboxWithStepsAwaitsNoPage() {
-        var inbox = StepInbox()
-        _ = update(&inbox, [step(1)], at: start)
-        let awaits = inbox.awaitsMorePages(than: 3, among: 9, at: start)
-        #expect(!awaits)
-    }
-
     @Test func thereIsALimit() {
         var inbox = StepInbox()
         let steps = (0..<StepInbox.largestCount + 10).reversed().map { step($0) }
